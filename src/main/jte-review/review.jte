@@ -8,8 +8,14 @@ Cluster ${text(cluster.name())}:
 ${"\n"}
 @endif
 @for(var answer : cluster.answers())
-- **${answer.question().text().english()} ${answer.reply().text().english()}.** ${answer.reason().english()}@for(var condition : answer.conditions()) ${condition.english()}@endfor${"\n"}@endfor
+- **${answer.question().text().english()} ${answer.shownReply().english()}.** ${answer.reason().english()}@for(var condition : answer.conditions()) ${condition.english()}@endfor${"\n"}@endfor
 ${"\n"}
+@for(var quote : cluster.answers().get(0).lines())
+${text(quote.file())}, line ${quote.line()}:
+
+    ${quote.text()}
+
+@endfor
 @endfor
 ${review.designTitle().english()}. ${review.tally().english()}
 
@@ -27,6 +33,10 @@ ${"\n"}
 | ${review.labels().get(row).english()} | ${review.outlook().figures().get(row).english()} | ${fixed != null ? fixed.outlook().figures().get(row).english() : ""} | ${ours != null ? ours.figures().get(row).english() : ""} |
 @endfor
 ${"\n"}
+@for(var drawback : review.drawbacks())
+${drawback.english()}
+
+@endfor
 These figures are calculated, not measured on your cluster. The review doesn't replace each program's own validator.
 
 @for(var finding : review.findings())
@@ -37,7 +47,14 @@ These figures are calculated, not measured on your cluster. The review doesn't r
 
       ${place.text()}
 
+@for(var quote : place.against())
+  It disagrees with ${text(quote.file())}, line ${quote.line()}:
+
+      ${quote.text()}
+
 @endfor
+@endfor
+@for(var why : finding.reasons())${why.english()} @endfor
 ${finding.check().consequence().english()} ${finding.check().fix().english()}
 
 !{var fix = review.fix(finding);}
@@ -75,7 +92,7 @@ Check `${finding.check().id()}`, source: <${finding.check().source()}>
 ## Can't tell
 
 @for(var missing : review.unknown().entrySet())
-- ${missing.getKey().what().english()} (${String.join(", ", missing.getValue().stream().map((one) -> one.check().id()).toList())})
+- ${text(review.ask(missing.getKey()).english())} (${String.join(", ", missing.getValue().stream().map((one) -> one.check().id()).toList())})
 @endfor
 @endif
 @if(!review.skipped().isEmpty())

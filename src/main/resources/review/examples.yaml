@@ -981,6 +981,10 @@ vip-unreachable:
         track_script { service }
     }
   passes: |
+    scope: orders
+    postgresql:
+      listen: 0.0.0.0:5432
+
     vrrp_script service {
         script "/usr/bin/curl -fs http://127.0.0.1:8008/primary"
     }
@@ -1384,3 +1388,405 @@ members-share-host:
         deploy:
           placement:
             constraints: [node.hostname == node2]
+haproxy-server-unreachable:
+  fires: |
+    scope: orders
+    name: db1
+    etcd3:
+      hosts: 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
+
+    listen write
+        bind *:5000
+        option httpchk GET /primary
+        server db1 10.0.0.1:5433 check port 8008
+        server db2 10.0.0.2:5432 check port 8008
+  passes: |
+    scope: orders
+    name: db1
+    etcd3:
+      hosts: 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
+
+    listen write
+        bind *:5000
+        option httpchk GET /primary
+        server db1 10.0.0.1:5432 check port 8008
+        server db2 10.0.0.2:5432 check port 8008
+pgbouncer-target-unreachable:
+  fires: |
+    scope: orders
+    name: db1
+    etcd3:
+      hosts: 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
+
+    vrrp_script service {
+        script "/usr/bin/curl -fs http://127.0.0.1:8008/primary"
+    }
+    vrrp_instance orders {
+        virtual_router_id 7
+        virtual_ipaddress { 10.0.0.100 }
+        track_script { service }
+    }
+
+    [databases]
+    * = host=127.0.0.1 port=5433
+    [pgbouncer]
+    listen_addr = *
+  passes: |
+    scope: orders
+    name: db1
+    etcd3:
+      hosts: 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
+
+    vrrp_script service {
+        script "/usr/bin/curl -fs http://127.0.0.1:8008/primary"
+    }
+    vrrp_instance orders {
+        virtual_router_id 7
+        virtual_ipaddress { 10.0.0.100 }
+        track_script { service }
+    }
+
+    [databases]
+    * = host=127.0.0.1 port=5432
+    [pgbouncer]
+    listen_addr = *
+vip-check-cannot-pass:
+  fires: |
+    scope: orders
+    name: db1
+    etcd3:
+      hosts: 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
+    restapi:
+      listen: 10.0.0.1:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
+
+    vrrp_script service {
+        script "/usr/bin/curl -fs http://127.0.0.1:8008/primary"
+    }
+    vrrp_instance orders {
+        virtual_router_id 7
+        virtual_ipaddress { 10.0.0.100 }
+        track_script { service }
+    }
+  passes: |
+    scope: orders
+    name: db1
+    etcd3:
+      hosts: 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
+
+    vrrp_script service {
+        script "/usr/bin/curl -fs http://127.0.0.1:8008/primary"
+    }
+    vrrp_instance orders {
+        virtual_router_id 7
+        virtual_ipaddress { 10.0.0.100 }
+        track_script { service }
+    }
+hba-clients-rejected:
+  fires: |
+    scope: orders
+    name: db1
+    etcd3:
+      hosts: 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
+      pg_hba:
+      - host replication repl 10.0.0.0/24 md5
+      - host all all 0.0.0.0/0 reject
+      - host all all 10.0.0.0/24 md5
+  passes: |
+    scope: orders
+    name: db1
+    etcd3:
+      hosts: 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
+      pg_hba:
+      - host replication repl 10.0.0.0/24 md5
+      - host all all 10.0.0.0/24 md5
+address-conflict:
+  fires: |
+    scope: orders
+    name: db1
+    etcd3:
+      hosts: 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
+
+    listen write
+        bind *:5000
+        option httpchk GET /primary
+        server db1 10.0.0.1:5432 check port 8008
+        server db2 10.0.0.2:5432 check port 8008
+
+    vrrp_script service {
+        script "/usr/bin/curl -fs http://127.0.0.1:8008/primary"
+    }
+    vrrp_instance orders {
+        virtual_router_id 7
+        virtual_ipaddress { 10.0.0.2 }
+        track_script { service }
+    }
+  passes: |
+    scope: orders
+    name: db1
+    etcd3:
+      hosts: 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
+
+    listen write
+        bind *:5000
+        option httpchk GET /primary
+        server db1 10.0.0.1:5432 check port 8008
+        server db2 10.0.0.2:5432 check port 8008
+
+    vrrp_script service {
+        script "/usr/bin/curl -fs http://127.0.0.1:8008/primary"
+    }
+    vrrp_instance orders {
+        virtual_router_id 7
+        virtual_ipaddress { 10.0.0.100 }
+        track_script { service }
+    }
+dcs-unreachable:
+  fires: |
+    scope: orders
+    name: db1
+    etcd3:
+      hosts: 10.0.0.1:2379
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
+
+    ETCD_NAME=e1
+    ETCD_LISTEN_CLIENT_URLS=http://127.0.0.1:2379
+    ETCD_LISTEN_PEER_URLS=http://10.0.0.1:2380
+    ETCD_INITIAL_CLUSTER=e1=http://10.0.0.1:2380,e2=http://10.0.0.2:2380,e3=http://10.0.0.3:2380
+  passes: |
+    scope: orders
+    name: db1
+    etcd3:
+      hosts: 10.0.0.1:2379
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
+
+    ETCD_NAME=e1
+    ETCD_LISTEN_CLIENT_URLS=http://10.0.0.1:2379
+    ETCD_LISTEN_PEER_URLS=http://10.0.0.1:2380
+    ETCD_INITIAL_CLUSTER=e1=http://10.0.0.1:2380,e2=http://10.0.0.2:2380,e3=http://10.0.0.3:2380
+dcs-no-majority:
+  fires: |
+    scope: orders
+    name: db1
+    zookeeper:
+      hosts: 10.0.0.1:2181,10.0.0.2:2181
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
+  passes: |
+    scope: orders
+    name: db1
+    zookeeper:
+      hosts: 10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
+etcd-peer-unreachable:
+  fires: |
+    ETCD_NAME=e1
+    ETCD_LISTEN_CLIENT_URLS=http://10.0.0.1:2379
+    ETCD_LISTEN_PEER_URLS=http://10.0.0.1:2380
+    ETCD_INITIAL_CLUSTER=e1=http://10.0.0.1:2380,e2=http://10.0.0.2:2380,e3=http://10.0.0.3:2380
+
+    ETCD_NAME=e2
+    ETCD_LISTEN_CLIENT_URLS=http://10.0.0.2:2379
+    ETCD_LISTEN_PEER_URLS=http://10.0.0.2:2380
+    ETCD_INITIAL_CLUSTER=e1=http://10.0.0.1:2380,e2=http://10.0.0.2:2380,e3=http://10.0.0.3:2380
+
+    ETCD_NAME=e3
+    ETCD_LISTEN_CLIENT_URLS=http://10.0.0.3:2379
+    ETCD_LISTEN_PEER_URLS=http://127.0.0.1:2380
+    ETCD_INITIAL_CLUSTER=e1=http://10.0.0.1:2380,e2=http://10.0.0.2:2380,e3=http://10.0.0.3:2380
+  passes: |
+    ETCD_NAME=e1
+    ETCD_LISTEN_CLIENT_URLS=http://10.0.0.1:2379
+    ETCD_LISTEN_PEER_URLS=http://10.0.0.1:2380
+    ETCD_INITIAL_CLUSTER=e1=http://10.0.0.1:2380,e2=http://10.0.0.2:2380,e3=http://10.0.0.3:2380
+
+    ETCD_NAME=e2
+    ETCD_LISTEN_CLIENT_URLS=http://10.0.0.2:2379
+    ETCD_LISTEN_PEER_URLS=http://10.0.0.2:2380
+    ETCD_INITIAL_CLUSTER=e1=http://10.0.0.1:2380,e2=http://10.0.0.2:2380,e3=http://10.0.0.3:2380
+
+    ETCD_NAME=e3
+    ETCD_LISTEN_CLIENT_URLS=http://10.0.0.3:2379
+    ETCD_LISTEN_PEER_URLS=http://10.0.0.3:2380
+    ETCD_INITIAL_CLUSTER=e1=http://10.0.0.1:2380,e2=http://10.0.0.2:2380,e3=http://10.0.0.3:2380
+replication-login-fails:
+  fires: |
+    scope: orders
+    name: db1
+    etcd3:
+      hosts: 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
+      authentication:
+        replication: {username: repl}
+      pg_hba:
+      - host replication all 10.0.0.0/24 md5
+      - host all all 10.0.0.0/24 md5
+
+    scope: orders
+    name: db2
+    etcd3:
+      hosts: 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.2:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.2:5432
+      authentication:
+        replication: {username: replicator}
+      pg_hba:
+      - host replication all 10.0.0.0/24 md5
+      - host all all 10.0.0.0/24 md5
+  passes: |
+    scope: orders
+    name: db1
+    etcd3:
+      hosts: 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.1:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.1:5432
+      authentication:
+        replication: {username: repl}
+      pg_hba:
+      - host replication all 10.0.0.0/24 md5
+      - host all all 10.0.0.0/24 md5
+
+    scope: orders
+    name: db2
+    etcd3:
+      hosts: 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379
+    restapi:
+      listen: 0.0.0.0:8008
+      connect_address: 10.0.0.2:8008
+    postgresql:
+      listen: 0.0.0.0:5432
+      connect_address: 10.0.0.2:5432
+      authentication:
+        replication: {username: repl}
+      pg_hba:
+      - host replication all 10.0.0.0/24 md5
+      - host all all 10.0.0.0/24 md5
+vip-script-user:
+  fires: |
+    global_defs {
+        enable_script_security
+    }
+    vrrp_script service {
+        script "/usr/bin/curl -fs http://127.0.0.1:8008/primary"
+    }
+    vrrp_instance orders {
+        virtual_router_id 7
+        virtual_ipaddress { 10.0.0.100 }
+        track_script { service }
+    }
+  passes: |
+    global_defs {
+        enable_script_security
+        script_user nobody
+    }
+    vrrp_script service {
+        script "/usr/bin/curl -fs http://127.0.0.1:8008/primary"
+    }
+    vrrp_instance orders {
+        virtual_router_id 7
+        virtual_ipaddress { 10.0.0.100 }
+        track_script { service }
+    }
+unit-unsafe:
+  fires: |
+    [Unit]
+    Description=Patroni
+    [Service]
+    User=postgres
+    ExecStart=/usr/bin/patroni /etc/patroni.yml
+  passes: |
+    [Unit]
+    Description=Patroni
+    [Service]
+    User=postgres
+    ExecStart=/usr/bin/patroni /etc/patroni.yml
+    KillMode=process

@@ -43,28 +43,8 @@
     }).join('\n');
   }
 
-  async function decode(file) {
-    const bytes = new Uint8Array(await file.arrayBuffer());
-    const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
-    return new TextDecoder(encoding).decode(bytes);
-  }
-
+  // The field keeps what was typed. Only the request changes.
+  form.addEventListener('formdata', ({ formData }) => formData.set('paste', mask(form.elements.paste.value)));
+  form.mask = mask;
   document.getElementById('masked').hidden = false;
-  let masked = [];
-  form.addEventListener('submit', async (event) => {
-    event.preventDefault();
-    const chosen = [...form.elements.files.files];
-    const tooMuch = chosen.length > 64 || chosen.reduce((size, file) => size + file.size, form.elements.paste.value.length) > 2 * 1024 * 1024;
-    document.getElementById('too-much').hidden = !tooMuch;
-    if (!tooMuch) {
-      masked = await Promise.all(chosen.map(async (file) => new File([mask(await decode(file))], file.name)));
-      form.submit();
-    }
-  });
-  // The fields keep what was typed. Only the request changes.
-  form.addEventListener('formdata', ({ formData }) => {
-    formData.set('paste', mask(form.elements.paste.value));
-    formData.delete('files');
-    masked.forEach((file) => formData.append('files', file));
-  });
 })();

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.questionnaire;
 
 import java.util.List;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
@@ -9,17 +10,18 @@ public final class Shown {
 
 	private static final int LONGEST = 40;
 
+	private static final Pattern VISIBLE = Pattern.compile("[ \\p{L}\\p{N}\\p{P}\\p{S}]");
+
 	private Shown() {
 	}
 
 	/**
-	 * Quotes up to 40 characters. Anything but printable ASCII is shown as its code
-	 * point.
+	 * Quotes up to 40 characters. Those that can't be seen are shown as their code point.
 	 */
 	public static String of(String text) {
 		StringBuilder shown = new StringBuilder("\"");
 		text.codePoints().limit(LONGEST).forEach((character) -> {
-			if (character >= ' ' && character <= '~' && character != '"') {
+			if (VISIBLE.matcher(Character.toString(character)).matches()) {
 				shown.appendCodePoint(character);
 			}
 			else {

@@ -4,14 +4,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.review.check.Quote;
 import dev.pghaadvisor.text.Message;
 
 /**
  * The answer to one of the review's four questions.
  *
  * @param conditions what the answer assumes
+ * @param lines the lines that decide it
  */
-public record Answer(Question question, Reply reply, Message reason, List<Message> conditions) {
+public record Answer(Question question, Reply reply, Message reason, List<Message> conditions, List<Quote> lines) {
 
 	public enum Question implements Named {
 
@@ -22,7 +24,7 @@ public record Answer(Question question, Reply reply, Message reason, List<Messag
 		}
 
 		Answer answer(Reply reply, String reason, Object... arguments) {
-			return new Answer(this, reply, Message.of("because." + reason, arguments), List.of());
+			return new Answer(this, reply, Message.of("because." + reason, arguments), List.of(), List.of());
 		}
 
 	}
@@ -40,7 +42,17 @@ public record Answer(Question question, Reply reply, Message reason, List<Messag
 	Answer provided(String condition, Object... arguments) {
 		return new Answer(this.question, this.reply, this.reason,
 				Stream.concat(this.conditions.stream(), Stream.of(Message.of("provided." + condition, arguments)))
-					.toList());
+					.toList(),
+				this.lines);
+	}
+
+	Answer quoting(List<Quote> quotes) {
+		return new Answer(this.question, this.reply, this.reason, this.conditions, quotes);
+	}
+
+	/** People read each question in a form to which yes is the good answer. */
+	public Message shownReply() {
+		return (isGood() ? Reply.YES : isBad() ? Reply.NO : Reply.UNKNOWN).text();
 	}
 
 	Answer providedIf(boolean relevant, String condition) {

@@ -10,21 +10,31 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.component.patroni.StrictMode;
 import dev.pghaadvisor.review.check.ConfigCheck;
 import dev.pghaadvisor.review.check.ConfigChecks;
-import dev.pghaadvisor.review.check.Need;
+import dev.pghaadvisor.review.check.Impact;
 import dev.pghaadvisor.review.check.Severity;
 import dev.pghaadvisor.review.check.Verdict;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.RestPath;
 import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.config.Topic;
 import dev.pghaadvisor.review.paste.Passage;
+import dev.pghaadvisor.review.path.Wiring;
 import dev.pghaadvisor.text.Message;
 
-/** One cluster with the verdict of every check. */
-record Assessment(Setup setup, Map<String, Verdict> verdicts, Layout layout, Prediction prediction) {
+/**
+ * One cluster with the verdict of every check.
+ *
+ * @param unread asks for the files that couldn't be read
+ */
+record Assessment(Setup setup, Wiring wiring, Message unread, Map<String, Verdict> verdicts, Layout layout,
+		Prediction prediction) {
 
-	static Assessment of(Setup setup) {
+	static Assessment of(Setup setup, Message unread) {
+		Wiring wiring = Wiring.of(setup);
 		Layout layout = Layout.of(setup);
-		return new Assessment(setup,
-				ConfigChecks.ALL.stream().collect(Collectors.toMap(ConfigCheck::id, (check) -> check.run(setup))),
+		return new Assessment(setup, wiring, unread,
+				ConfigChecks.ALL.stream()
+					.collect(Collectors.toMap(ConfigCheck::id, (check) -> check.run(setup, wiring))),
 				layout, Prediction.of(setup, layout));
 	}
 
@@ -45,7 +55,17 @@ record Assessment(Setup setup, Map<String, Verdict> verdicts, Layout layout, Pre
 
 	/** The first input that one of these checks lacks. */
 	Optional<Message> missing(String... ids) {
-		return Stream.of(ids).flatMap((id) -> verdict(id).missing().stream()).map(Need::what).findFirst();
+		return Stream.of(ids)
+			.flatMap((id) -> verdict(id).missing().stream())
+			.map((need) -> (need == Need.UNREAD) ? this.unread : need.what())
+			.findFirst();
+	}
+
+	/** Returns whether a program has a finding that is more than a weak default. */
+	boolean doubts(Topic topic) {
+		return this.verdicts.values()
+			.stream()
+			.anyMatch((one) -> one.check().topic() == topic && one.impact() != Impact.WEAK_DEFAULT);
 	}
 
 	Message dcs() {

@@ -6,87 +6,78 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.review.Answer.Question;
 import dev.pghaadvisor.review.Answer.Reply;
-import dev.pghaadvisor.review.check.Need;
-import dev.pghaadvisor.review.config.Address;
-import dev.pghaadvisor.review.config.HbaLine;
+import dev.pghaadvisor.review.check.ConfigChecks;
+import dev.pghaadvisor.review.check.Impact;
+import dev.pghaadvisor.review.check.Quote;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Topic;
+import dev.pghaadvisor.review.path.Link;
+import dev.pghaadvisor.review.path.Link.Lane;
+import dev.pghaadvisor.review.path.Link.State;
+import dev.pghaadvisor.review.path.Wiring;
 import dev.pghaadvisor.text.Message;
 
-/** Decides whether writes resume by themselves after the leader's host fails. */
+/**
+ * Decides whether writes resume by themselves after the leader's host fails. The path
+ * comes from {@link Wiring}. Findings that aren't about a link declare their own
+ * {@link Impact}.
+ */
 record FailoverAnswer(Assessment cluster) {
 
-	private static final Pattern URL = Pattern.compile("https?://[^\\s,|]+");
-
-	/** A finding with which writes don't follow a new leader, even in a switchover. */
-	Optional<Message> stranded() {
-		return this.cluster
-			.found("patroni-not-started", "no-failover-candidate", "haproxy-http-mode", "haproxy-role-blind",
-					"haproxy-check-cannot-pass", "vip-not-tied-to-leader", "vip-unreachable", "vip-manager-mismatch",
-					"pgbouncer-fixed-host", "cluster-identity-differs", "etcd-api-mismatch", "etcd-login-unsupported")
-			.or(() -> this.cluster.found("hba-replication-missing").filter((title) -> admitsNoReplica()));
-	}
-
-	private boolean admitsNoReplica() {
-		Setup setup = this.cluster.setup();
-		return HbaLine.of(HbaLine.source(setup, setup.filesOrNone().get(0)))
-			.stream()
-			.noneMatch((rule) -> rule.isForReplication("") && !rule.isLoopback() && !rule.rejects());
+	/** Returns whether writes don't follow a new leader, even in a switchover. */
+	boolean isStranded() {
+		return finding(Impact.NO_WRITES, Reply.NO).isPresent()
+				|| (weakest().state() == State.BROKEN && !weakest().why().equals("majority"));
 	}
 
 	/** What prevents a failover, or might. */
 	Optional<Answer> obstacle() {
-		return stranded().or(() -> this.cluster.found("cluster-paused", "members-share-host", "sync-strict-no-spare"))
-			.map((title) -> answer(Reply.NO, "finding", title))
+		return finding(Impact.NO_WRITES, Reply.NO)
 			.or(() -> Optional.of(answer(Reply.NO, "one-machine")).filter((no) -> this.cluster.setup().isDemo()))
-			.or(() -> Optional.of(answer(Reply.NO, "etcd-with-leader").provided("that-host-leads"))
-				.filter((no) -> losesEtcd()))
-			.or(() -> this.cluster
-				.found("yaml-invalid", "config-rejected", "member-name-duplicate", "connect-address-unreachable",
-						"hba-replication-missing", "replica-stops-replay", "haproxy-member-missing",
-						"etcd-force-new-cluster", "vip-check-reads-json")
-				.or(() -> this.cluster.found("vip-check-ineffective", "vrrp-peers-differ")
-					.filter((title) -> !this.cluster.layout().proxied()))
-				.map((title) -> answer(Reply.UNKNOWN, "doubt", title)));
+			.or(() -> link(State.BROKEN))
+			.or(() -> finding(Impact.NO_FAILOVER, Reply.NO))
+			.or(() -> link(State.DOUBTFUL))
+			.or(() -> finding(Impact.DOUBT, Reply.UNKNOWN));
 	}
 
-	/** Returns whether etcd has no majority without one of the database hosts. */
-	private boolean losesEtcd() {
-		Setup setup = this.cluster.setup();
-		int members = setup.otherDcs().isEmpty() ? setup.etcdMembers() : 0;
-		List<Address> peers = !setup.etcdVoters().isEmpty()
-				? setup.etcdVoters()
-					.stream()
-					.flatMap((line) -> URL.matcher(line.text()).results().limit(1))
-					.map((url) -> Address.of(url.group()))
-					.toList()
-				: setup.etcd().stream().flatMap((file) -> file.peers().stream()).map(Address::of).distinct().toList();
-		Set<String> databases = setup.databaseHosts();
-		// Patroni can know the same members by other names.
-		return members > 0 && Stream.of(peers.stream().filter((peer) -> !peer.isLoopback()), endpoints().stream())
-			.anyMatch((all) -> all.filter((one) -> one.isLoopback() || databases.contains(one.host()))
-				.collect(Collectors.groupingBy(Address::host, Collectors.counting()))
-				.values()
+	private Link weakest() {
+		return this.cluster.wiring().failover();
+	}
+
+	private Optional<Answer> finding(Impact impact, Reply reply) {
+		return ConfigChecks.ALL.stream()
+			.flatMap((check) -> this.cluster.verdict(check.id())
+				.causing(impact)
 				.stream()
-				.anyMatch((lost) -> members - lost <= members / 2));
+				.map((place) -> answer(reply, (reply == Reply.NO) ? "finding" : "doubt", check.title())
+					.quoting(List.of(new Quote(place.file(), place.line(), place.text())))))
+			.findFirst();
 	}
 
-	private List<Address> endpoints() {
-		return this.cluster.setup()
-			.patroni()
-			.stream()
-			.filter((file) -> !file.usesEtcdProxy())
-			.flatMap((file) -> file.etcdEndpoints().addresses().stream())
-			.distinct()
+	private Optional<Answer> link(State state) {
+		Link link = weakest();
+		if (link.state() != state) {
+			return Optional.empty();
+		}
+		Message title = this.cluster.verdict(link.check()).check().title();
+		Answer answer = (state != State.BROKEN) ? answer(Reply.UNKNOWN, "link-doubt", title, link.reason())
+				: link.why().equals("majority") ? answer(Reply.NO, "dcs-with-leader", this.cluster.dcs(), link.to())
+						: answer(Reply.NO, "link", title, link.reason());
+		List<Wiring.Loss> losses = this.cluster.wiring().losses();
+		List<String> fatal = losses.stream()
+			.filter((loss) -> loss.isMember() && loss.weakest().state() == State.BROKEN)
+			.map(Wiring.Loss::host)
 			.toList();
+		boolean some = !fatal.isEmpty() && fatal.size() < this.cluster.wiring().members().size();
+		return Optional.of((some ? answer.provided("leaders", String.join(", ", fatal)) : answer)
+			.providedIf(link.why().equals("majority") && this.cluster.setup().otherDcs().isPresent(), "listed-servers")
+			.quoting(link.lines().stream().map(Quote::of).toList()));
 	}
 
 	Answer answer() {
@@ -96,23 +87,19 @@ record FailoverAnswer(Assessment cluster) {
 
 	private Optional<Message> gap() {
 		Setup setup = this.cluster.setup();
-		Layout layout = this.cluster.layout();
 		Map<Need, Boolean> gaps = new LinkedHashMap<>();
 		gaps.put(Need.UNREAD, !Collections.disjoint(setup.companions().unread(),
 				Set.of(Topic.PATRONI, Topic.HAPROXY, Topic.KEEPALIVED, Topic.VIP_MANAGER, Topic.ETCD)));
-		gaps.put(Need.SHOW_CONFIG, !setup.shared().whole());
-		gaps.put(Need.LIST, Math.max(setup.size(), setup.members().size()) < 2);
 		gaps.put(Need.PATRONI, setup.patroni().isEmpty());
-		gaps.put(Need.ETCD_LIST, setup.otherDcs().isEmpty() && setup.etcdMembers() == 0 && endpoints().size() < 3);
+		gaps.put(Need.SHOW_CONFIG, !setup.shared().whole());
+		gaps.put(Need.LIST, this.cluster.wiring().members().size() < 2);
 		return gaps.keySet()
 			.stream()
 			.filter(gaps::get)
 			.findFirst()
-			.map(Need::what)
+			.or(() -> weakest().need().filter((need) -> weakest().state() == State.UNKNOWN))
+			.map((need) -> (need == Need.UNREAD) ? this.cluster.unread() : need.what())
 			.or(() -> this.cluster.missing("sync-strict-no-spare"))
-			.or(() -> this.cluster.found("hba-absent").map((title) -> Need.HBA.what()))
-			.or(() -> (layout.proxied() || !setup.haproxy().isEmpty()) ? this.cluster.missing("haproxy-role-blind")
-					: layout.vip().flatMap((vip) -> this.cluster.missing("vip-not-tied-to-leader")))
 			.or(() -> setup.companions().vipManagers().isEmpty() ? Optional.empty()
 					: this.cluster.missing("vip-manager-mismatch"))
 			.or(() -> Optional.of(Need.WRITE_PROXY.what()).filter((need) -> this.cluster.prediction().facts() == null));
@@ -121,22 +108,25 @@ record FailoverAnswer(Assessment cluster) {
 	private Answer promise() {
 		Setup setup = this.cluster.setup();
 		Layout layout = this.cluster.layout();
+		Wiring wiring = this.cluster.wiring();
 		Forecast lost = this.cluster.prediction().of(Scenario.LEADER_POWEROFF).orElseThrow();
 		if (lost.unbounded()) {
 			return answer(Reply.NO, "finding", this.cluster.verdict("sync-strict-no-spare").check().title());
 		}
-		return answer(Reply.YES,
+		Answer yes = answer(Reply.YES,
 				setup.shared().isStandbyCluster() ? "standby" : setup.inContainers() ? "container" : "resumes",
 				Math.round(lost.expected()))
-			.provided(this.cluster.found("etcd-too-few-members", "dcs-single-endpoint").isPresent() ? "fragile-dcs"
-					: "majority", this.cluster.dcs())
+			.provided((wiring.hasFragileDcs()
+					|| this.cluster.found("etcd-too-few-members", "dcs-single-endpoint").isPresent()) ? "fragile-dcs"
+							: "majority",
+					this.cluster.dcs());
+		return (wiring.assumed().isEmpty() ? yes : yes.provided("alike", String.join(", ", wiring.assumed())))
+			.providedIf(wiring.links().stream().anyMatch((link) -> link.lane() == Lane.LOCK && link.isFaulty()),
+					"spare-link")
 			.providedIf(setup.list().isEmpty(), "replica")
 			.providedIf(layout.design().isEmpty(), "drivers")
-			.providedIf(layout.proxied() && layout.vip().isEmpty(), "proxy")
-			.providedIf(layout.proxied()
-					&& this.cluster.found("vip-check-ineffective", "vip-weight-ineffective", "vrrp-peers-differ")
-						.isPresent(),
-					"proxy-vip")
+			.providedIf(layout.proxied() && !layout.hasVip(), "proxy")
+			.providedIf(layout.proxied() && this.cluster.doubts(Topic.KEEPALIVED), "proxy-vip")
 			.providedIf(setup.inContainers(), "containers");
 	}
 

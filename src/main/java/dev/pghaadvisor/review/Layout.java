@@ -13,8 +13,6 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
-import dev.pghaadvisor.report.Drawing;
-import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.CheckScript;
 import dev.pghaadvisor.review.config.Proxy;
@@ -53,12 +51,7 @@ record Layout(Map<String, Set<Role>> hosts, Optional<Proxy> proxy, Optional<Vrrp
 			.filter((address) -> address.isIp() == etcd.get(0).isIp())
 			.forEach((address) -> hosts.add("", address, Role.ETCD));
 		boolean proxied = proxy.isPresent() || vip.filter((one) -> one.tests(CheckScript.Tests.PROXY)).isPresent();
-		List<Address> front = vip.stream()
-			.flatMap((one) -> Stream.concat(Stream.of(one.block().get("unicast_src_ip").last()),
-					one.block().items("unicast_peer").stream()))
-			.map(Address::of)
-			.filter(Address::isKnown)
-			.toList();
+		List<Address> front = vip.map(VrrpInstance::hosts).orElse(List.of());
 		front.forEach((address) -> hosts.add("", address, proxied ? Role.HAPROXY : Role.POSTGRESQL));
 		if (proxied && front.isEmpty()) {
 			// A folder such as hosts/pg1/ names the host.
@@ -95,22 +88,6 @@ record Layout(Map<String, Set<Role>> hosts, Optional<Proxy> proxy, Optional<Vrrp
 		List<Set<Role>> all = new ArrayList<>(this.hosts.values());
 		all.addAll(Collections.nCopies((int) Math.max(0, least - databases), Set.of(Role.POSTGRESQL)));
 		return new Nodes(all);
-	}
-
-	/** The drawing, or empty if fewer than two database hosts are known. */
-	Optional<Drawing> drawing() {
-		List<ReportView.Machine> machines = this.hosts.entrySet()
-			.stream()
-			.map((host) -> new ReportView.Machine(host.getKey(), "", host.getValue().stream().map(Role::id).toList(),
-					""))
-			.toList();
-		String address = Stream.concat(this.vip.stream().flatMap((one) -> one.vips().stream()), this.managed.stream())
-			.filter((one) -> Address.of(one).isIp())
-			.findFirst()
-			.orElse("");
-		String entry = hasVip() ? ("virtual IP " + address).strip() : this.proxied ? "list of hosts" : "?";
-		return Optional.of(Drawing.of(machines, entry))
-			.filter((drawing) -> drawing.tiers().stream().anyMatch(Drawing.Tier::databases));
 	}
 
 	/** Recognises a host by its name or its address. */

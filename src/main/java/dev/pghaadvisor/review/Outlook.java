@@ -1,6 +1,7 @@
 package dev.pghaadvisor.review;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 import dev.pghaadvisor.forecast.ClusterFacts;
 import dev.pghaadvisor.forecast.Forecast;
@@ -25,7 +26,7 @@ public record Outlook(Message leaderFailure, Message dataLoss, Message switchove
 		return new Outlook(failover.obstacle().isPresent() ? stranded : calculated.leaderFailure,
 				new SafetyAnswers(cluster).unboundedLoss().isPresent() ? Message.of("outlook.unbounded-loss")
 						: calculated.dataLoss,
-				failover.stranded().isPresent() ? stranded : calculated.switchover, calculated.quorumLoss);
+				failover.isStranded() ? stranded : calculated.switchover, calculated.quorumLoss);
 	}
 
 	/**
@@ -50,6 +51,16 @@ public record Outlook(Message leaderFailure, Message dataLoss, Message switchove
 	/** The figures, in the order of {@link Review#labels}. */
 	public List<Message> figures() {
 		return List.of(this.leaderFailure, this.dataLoss, this.switchover, this.quorumLoss);
+	}
+
+	/** Returns whether a figure grows, or gets a cost that it didn't have. */
+	static boolean isWorse(Message before, Message after) {
+		if (!before.key().equals(after.key())) {
+			return before.key().matches("outlook[.](none|failsafe)");
+		}
+		return IntStream.range(0, before.arguments().size())
+			.anyMatch((place) -> before.arguments().get(place) instanceof Number was
+					&& after.arguments().get(place) instanceof Number now && now.doubleValue() > was.doubleValue());
 	}
 
 	private static Message outage(Prediction prediction, Scenario scenario) {

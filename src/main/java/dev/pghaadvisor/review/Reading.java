@@ -7,23 +7,28 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.review.check.ConfigChecks;
-import dev.pghaadvisor.review.check.Ranking;
 import dev.pghaadvisor.review.check.Verdict;
 import dev.pghaadvisor.review.config.DcsSetting;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.SetupReader;
 import dev.pghaadvisor.review.config.Versions;
 import dev.pghaadvisor.review.paste.Upload;
+import dev.pghaadvisor.text.Message;
 
 /** One pass over the files. */
 record Reading(SetupReader reader, List<Assessment> clusters, List<Verdict> verdicts) {
 
 	static Reading of(List<Upload> files, Versions versions, List<DcsSetting> changed) {
 		SetupReader reader = new SetupReader(files);
-		List<Assessment> clusters = reader.setups(versions, changed).stream().map(Assessment::of).toList();
+		Message unread = reader.unread().stream().reduce(Need.UNREAD.what(), Message::then);
+		List<Assessment> clusters = reader.setups(versions, changed)
+			.stream()
+			.map((setup) -> Assessment.of(setup, unread))
+			.toList();
 		return new Reading(reader, clusters,
 				ConfigChecks.ALL.stream()
 					.map((check) -> Verdict.merged(clusters.stream().map((one) -> one.verdict(check.id())).toList()))
-					.sorted(Ranking.ORDER)
+					.sorted(Verdict.ORDER)
 					.toList());
 	}
 

@@ -15,9 +15,8 @@ import dev.pghaadvisor.forecast.ExistingCluster;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.questionnaire.Questionnaire;
-import dev.pghaadvisor.report.Drawing;
-import dev.pghaadvisor.review.check.Need;
 import dev.pghaadvisor.review.check.Verdict;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.SetupReader;
 import dev.pghaadvisor.review.config.Versions;
@@ -45,18 +44,19 @@ import org.jspecify.annotations.Nullable;
  * forecast
  * @param ours the outlook with the generated files for the same answers
  * @param answers the wizard's answers that the files reveal
+ * @param unread asks for the files that couldn't be read
  */
-public record Review(@Nullable Design design, @Nullable Drawing drawing, List<Verdict> verdicts,
-		List<SetupReader.Recognised> files, List<Message> notes, Prediction prediction, Outlook outlook,
-		@Nullable Outlook ours, Map<String, String> answers, List<Message> skipped, List<Cluster> clusters, Patch patch,
-		@Nullable ExistingCluster existing) {
+public record Review(@Nullable Design design, List<Verdict> verdicts, List<SetupReader.Recognised> files,
+		List<Message> notes, Prediction prediction, Outlook outlook, @Nullable Outlook ours,
+		Map<String, String> answers, List<Message> skipped, List<Cluster> clusters, Patch patch,
+		@Nullable ExistingCluster existing, Message unread) {
 
 	private static final int FIRST = 3;
 
 	/**
 	 * @param name the scope, or empty
 	 */
-	public record Cluster(String name, Message dcs, List<Answer> answers) {
+	public record Cluster(String name, Message dcs, List<Answer> answers, Picture picture) {
 	}
 
 	/**
@@ -80,14 +80,13 @@ public record Review(@Nullable Design design, @Nullable Drawing drawing, List<Ve
 			.filter((one) -> !ignored.contains(one.check().id()))
 			.toList();
 		Patch patch = new Patcher(files, versions, reading).patch(verdicts.stream().filter(Verdict::isFound).toList());
-		return new Review(layout.design().orElse(null), layout.drawing().orElse(null), verdicts, reader.recognised(),
-				notes(first, patch), first.prediction(), Outlook.of(first), ours(advisor, answers, layout), answers,
-				reader.notes(),
+		return new Review(layout.design().orElse(null), verdicts, reader.recognised(), notes(first, patch),
+				first.prediction(), Outlook.of(first), ours(advisor, answers, layout), answers, reader.notes(),
 				reading.clusters()
 					.stream()
-					.map((one) -> new Cluster(one.setup().scope(), one.dcs(), one.answers()))
+					.map((one) -> new Cluster(one.setup().scope(), one.dcs(), one.answers(), Picture.of(one)))
 					.toList(),
-				patch, Fit.facts(first));
+				patch, Fit.facts(first), first.unread());
 	}
 
 	private static List<Message> notes(Assessment cluster, Patch patch) {
@@ -162,11 +161,11 @@ public record Review(@Nullable Design design, @Nullable Drawing drawing, List<Ve
 
 	/** Also lists the files of a folder that weren't sent to the review. */
 	public Review alsoSkipping(List<String> names) {
-		return names.isEmpty() ? this : new Review(this.design, this.drawing, this.verdicts, this.files, this.notes,
-				this.prediction, this.outlook, this.ours, this.answers,
+		return names.isEmpty() ? this : new Review(this.design, this.verdicts, this.files, this.notes, this.prediction,
+				this.outlook, this.ours, this.answers,
 				Stream.concat(this.skipped.stream(), Stream.of(Message.of("note.folder", String.join(", ", names))))
 					.toList(),
-				this.clusters, this.patch, this.existing);
+				this.clusters, this.patch, this.existing, this.unread);
 	}
 
 	public Message headline() {
@@ -199,11 +198,28 @@ public record Review(@Nullable Design design, @Nullable Drawing drawing, List<Ve
 		List<Message> after = fix.outlook().figures();
 		Stream<Message> figures = IntStream.range(0, before.size())
 			.filter((row) -> !before.get(row).equals(after.get(row)))
-			.mapToObj((row) -> Message.of("outlook.changes", labels().get(row), before.get(row), after.get(row)));
+			.mapToObj((row) -> Message.of(
+					Outlook.isWorse(before.get(row), after.get(row)) ? "outlook.worsens" : "outlook.changes",
+					labels().get(row), before.get(row), after.get(row)));
 		Stream<Message> costs = findings().stream()
 			.filter((one) -> fix.equals(fix(one)) || (fix(one) != null && fix.equals(this.patch.all())))
 			.flatMap((one) -> one.costs().stream());
 		return Stream.concat(figures, costs).toList();
+	}
+
+	/** What gets worse with all fixes, and why the generated files can lose more. */
+	public List<Message> drawbacks() {
+		Patch.Fix all = this.patch.all();
+		Stream<Message> worse = (all != null)
+				? effects(all).stream().filter((effect) -> !effect.key().equals("outlook.changes")) : Stream.of();
+		boolean losesMore = this.ours != null && this.ours.dataLoss().key().equals("outlook.loss")
+				&& Outlook.isWorse(this.outlook.dataLoss(), this.ours.dataLoss());
+		return Stream.concat(worse, losesMore ? Stream.of(Message.of("note.our-lag")) : Stream.of()).toList();
+	}
+
+	/** Asks for a missing input. */
+	public Message ask(Need need) {
+		return (need == Need.UNREAD) ? this.unread : need.what();
 	}
 
 	public List<Verdict> findings() {

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.review.check.ConfigCheck;
+import dev.pghaadvisor.review.check.Quote;
 import dev.pghaadvisor.review.check.Verdict;
 import dev.pghaadvisor.review.config.SetupReader;
 import dev.pghaadvisor.text.Message;
@@ -39,7 +40,7 @@ public record ReviewDocument(@Nullable String design, List<ReviewFinding> findin
 					.stream()
 					.flatMap(List::stream)
 					.map((one) -> new ReviewUnknown(one.check().id(),
-							one.missing().stream().map((need) -> need.what().english()).toList()))
+							one.missing().stream().map((need) -> review.ask(need).english()).toList()))
 					.toList(),
 				review.passed().stream().map((one) -> one.check().id()).toList(),
 				review.prediction()
@@ -71,12 +72,14 @@ public record ReviewDocument(@Nullable String design, List<ReviewFinding> findin
 	/**
 	 * @param question failover, commit-loss, restore or stranger
 	 * @param answer yes, no or unknown
+	 * @param lines the lines that decide the answer
 	 */
-	public record ReviewAnswer(String question, String answer, String reason, List<String> conditions) {
+	public record ReviewAnswer(String question, String answer, String reason, List<String> conditions,
+			List<Quote> lines) {
 
 		static ReviewAnswer of(Answer answer) {
 			return new ReviewAnswer(answer.question().id(), answer.reply().id(), answer.reason().english(),
-					answer.conditions().stream().map(Message::english).toList());
+					answer.conditions().stream().map(Message::english).toList(), answer.lines());
 		}
 
 	}
@@ -89,14 +92,18 @@ public record ReviewDocument(@Nullable String design, List<ReviewFinding> findin
 	public record ReviewFix(String check, String diff, List<String> commands, List<String> effects) {
 	}
 
-	/** One place where a check fired. */
+	/**
+	 * One place where a check fired.
+	 *
+	 * @param against the line that it disagrees with, if there is one
+	 */
 	public record ReviewFinding(String check, String severity, String file, int line, String text, String title,
-			String consequence, String fix, String corrected, String apply, String source) {
+			String consequence, String fix, String corrected, String apply, String source, List<Quote> against) {
 
 		static ReviewFinding of(ConfigCheck check, Verdict.Place place) {
 			return new ReviewFinding(check.id(), place.severity().id(), place.file(), place.line(), place.text(),
-					check.title().english(), check.consequence().english(), check.fix().english(), place.corrected(),
-					check.remedy().how().english(), check.source());
+					check.title().english(), place.why().then(check.consequence()).english(), check.fix().english(),
+					place.corrected(), check.remedy().how().english(), check.source(), place.against());
 		}
 
 	}

@@ -4,7 +4,7 @@ import java.util.Optional;
 
 import dev.pghaadvisor.review.Answer.Question;
 import dev.pghaadvisor.review.Answer.Reply;
-import dev.pghaadvisor.review.check.Need;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Shared;
 import dev.pghaadvisor.text.Message;
@@ -18,7 +18,7 @@ record SafetyAnswers(Assessment cluster) {
 	/** A finding with which the replication mode no longer bounds the loss. */
 	Optional<Message> unboundedLoss() {
 		return this.cluster.found("durability-off", "cluster-identity-differs", "member-name-duplicate",
-				"hba-replication-missing", "replica-stops-replay", "etcd3-lock-bug");
+				"hba-replication-missing", "replication-login-fails", "replica-stops-replay", "etcd3-lock-bug");
 	}
 
 	Answer commitLoss() {

@@ -17,7 +17,7 @@ import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.review.check.Need;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.support.Command;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Requirement;

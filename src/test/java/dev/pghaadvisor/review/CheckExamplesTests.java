@@ -82,7 +82,7 @@ class CheckExamplesTests {
 	static Stream<Arguments> subtle() {
 		return Stream.of(Arguments.of("vip-check-ineffective", SCRIPT + "curl -fs localhost:8008/primary\nexit 0\n"),
 				Arguments.of("vip-check-ineffective", SCRIPT + "curl -fs localhost:8008/primary || true\n"),
-				Arguments.of("vip-check-ineffective",
+				Arguments.of("vip-check-cannot-pass",
 						"restapi:\n  listen: 10.0.0.1:8008\n" + SCRIPT + "curl -fs localhost:8008/primary\n"),
 				Arguments.of("haproxy-role-blind",
 						"listen db\noption httpchk\n" + SERVERS + "server c 10.0.0.3:5432\n"),

@@ -39,17 +39,22 @@ class FixesTests {
 	}
 
 	@Test
-	void aLongerTtlStatesItsCostEvenIfNothingFailsOver() {
-		Review review = Reviews.of(Reviews.withShared("retry_timeout: 20").replace("10.4.0.0/24", "127.0.0.1/32"));
-		assertThat(review.markdown()).containsOnlyOnce("about 20 s longer");
-		assertThat(review.effects(review.patch().all()).toString()).contains("ttl=50",
-				"ttl=30, loop_wait=10 and retry_timeout=10");
+	void fittedTimersKeepTheTtlAndStateTheirCost() {
+		Review review = Reviews.of(Reviews.withShared("retry_timeout: 30") + HAPROXY);
+		assertThat(review.patch().all().diff()).contains("+    retry_timeout: 10").doesNotContain("+    ttl");
+		assertThat(review.drawbacks().toString()).contains("up to 10 s for a slow DCS", "ttl=70");
+	}
+
+	@Test
+	void aWorseForecastIsCalledWorse() {
+		Review review = Reviews.of(Reviews.withShared("maximum_lag_on_failover: 0"));
+		assertThat(review.drawbacks().toString()).contains("This gets worse with the fix. Data loss");
 	}
 
 	@Test
 	void sharedSettingsGetACommand() {
 		assertThat(Reviews.of(PATRONI).patch().text((file) -> true)).contains(
-				"# patronictl edit-config -s failsafe_mode=true -s postgresql.use_pg_rewind=true\n",
+				"# patronictl edit-config -s postgresql.use_pg_rewind=true -s failsafe_mode=true\n",
 				"+    failsafe_mode: true\n", "+      use_pg_rewind: true\n");
 		Patch.Fix live = Reviews.of("{\"ttl\": 30}").patch().all();
 		assertThat(live.diffs()).isEmpty();
@@ -92,8 +97,8 @@ class FixesTests {
 				Arguments.of("haproxy-role-blind", "the finding would stay",
 						Reviews.members(PATRONI) + HAPROXY.replace("3:5432 check", "3:5432")),
 				Arguments.of("timers-unsafe", "a new finding would appear",
-						PATRONI.replace("ttl: 30", "ttl: 30\n    loop_wait: 30\n    retry_timeout: 10")
-								+ "watchdog:\n  safety_margin: -1\n"));
+						PATRONI.replace("ttl: 30", "ttl: 30\n    retry_timeout: 30")
+								+ "watchdog:\n  safety_margin: 25\n"));
 	}
 
 	@ParameterizedTest(name = "{1}")

@@ -45,7 +45,7 @@ class FourAnswersTests {
 								" server-template db 3 pg.internal:5432 check port 8008\n")),
 				Arguments.of("couldn’t be read", Reply.UNKNOWN, PATRONI + HAPROXY.replace("5000", "{{ port }}")),
 				Arguments.of("poolers", Reply.UNKNOWN, Reviews.members(PATRONI)
-						+ "listen writes\nserver a 10.4.1.1:6432 check\nserver b 10.4.1.2:6432 check\n[databases]\n* = host=primary.consul\n"),
+						+ "listen writes\nbind :5000\nserver a 10.4.1.1:6432 check\nserver b 10.4.1.2:6432 check\n[databases]\n* = host=primary.consul\n"),
 				Arguments.of("vip-manager", Reply.NO, PATRONI
 						+ "$ cat vip-manager.yml\nip: 10.4.0.50\ntrigger-key: /service/other/leader\ntrigger-value: db1\n"));
 	}

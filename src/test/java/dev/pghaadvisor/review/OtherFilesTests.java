@@ -5,7 +5,7 @@ import java.util.Map;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.review.check.Need;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.paste.Upload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

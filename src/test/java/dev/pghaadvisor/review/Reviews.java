@@ -45,6 +45,7 @@ public final class Reviews {
 			    replication: {username: repl, password: Zq7wXk93}
 			  pg_hba:
 			  - host replication repl 10.4.0.0/24 scram-sha-256
+			  - host shop web 10.4.0.0/16 scram-sha-256
 			""";
 
 	static final String HAPROXY = """
@@ -83,7 +84,8 @@ public final class Reviews {
 
 	/** Everything that a review shows. */
 	public static String output(Review review) {
-		return JsonMapper.shared().writeValueAsString(ReviewDocument.of(review)) + review.markdown() + review.drawing();
+		return JsonMapper.shared().writeValueAsString(ReviewDocument.of(review)) + review.markdown()
+				+ review.clusters();
 	}
 
 	/** The same file for three members. */

@@ -35,15 +35,27 @@ class ReviewIT extends BrowserTest {
 		Object sent = page.evaluate("""
 				() => new Promise((done) => {
 				  const form = document.getElementById('review');
-				  form.submit = async () => done(await new Response(new FormData(form)).text());
+				  window.send = window.fetch;
+				  window.fetch = (url, { body }) => new Promise(async () => done(await new Response(body).text()));
 				  form.requestSubmit();
 				})""");
 		assertThat(sent).asString().contains("more.txt", "auth_pass <hidden>", "nopreempt").doesNotContain(SECRET);
-		page.evaluate("() => { delete document.getElementById('review').submit; }");
+		page.evaluate("() => { window.fetch = window.send; }");
 		page.getByText("Review the files").click();
 		page.locator("#verdict").waitFor();
 		assertThat(page.locator("main").textContent()).contains("The virtual IP stays on a failed service",
 				"more.txt, line", "A password is easy to guess");
+
+		// The paste and the first file are still there, and the browser stores neither.
+		page.getByText("Add or change files").click();
+		page.locator("#files")
+			.setInputFiles(
+					new FilePayload("postgresql.conf", "text/plain", "fsync = off\n".getBytes(StandardCharsets.UTF_8)));
+		page.getByText("Review the files").click();
+		page.locator(".risks summary").getByText("A crash can lose committed data").waitFor();
+		assertThat(page.locator("main").textContent()).contains("more.txt, line", "paste, line",
+				"postgresql.conf, line");
+		assertThat(page.evaluate("() => sessionStorage.length + localStorage.length")).isEqualTo(0);
 	}
 
 	@Test

@@ -220,7 +220,7 @@ public final class InventoryFields {
 
 	public static final InventoryField<List<ExtensionPackage>> EXTENSION_PACKAGES = ofCluster("extensionPackages",
 			FieldType.list(ExtensionPackage::new, Messages.text("field.packages.enter"), ExtensionPackage.EXAMPLE,
-					"The libraries", "libraries", 0, 32),
+					"The packages", "packages", 0, 32),
 			List.of())
 		.in(Group.POSTGRESQL, Messages.text("field.packages"), Messages.text("field.packages.hint"))
 		.described("Packages for every database host: postgis, pgvector or a package's full name", List.of("postgis"))

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,11 +11,14 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.HbaLine;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.edit.Change;
 import dev.pghaadvisor.review.edit.Edit;
 import dev.pghaadvisor.review.paste.Line;
+import dev.pghaadvisor.review.path.Link;
+import dev.pghaadvisor.review.path.Member;
 
 /** Checks PostgreSQL's access rules. */
 final class AccessChecks {
@@ -24,12 +26,14 @@ final class AccessChecks {
 	private static final String MANUAL = PostgresChecks.MANUAL + "auth-pg-hba-conf.html";
 
 	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("hba-replication-missing", Severity.OUTAGE, Remedy.ACCESS_RULES, MANUAL,
+			new ConfigCheck("hba-replication-missing", Severity.OUTAGE, Impact.NO_WRITES, Remedy.ACCESS_RULES, MANUAL,
 					AccessChecks::replication),
-			new ConfigCheck("hba-absent", Severity.OUTAGE, Remedy.ACCESS_RULES, MANUAL, AccessChecks::absent),
-			new ConfigCheck("hba-trust-remote", Severity.SECURITY, Remedy.ACCESS_RULES,
+			new ConfigCheck("hba-absent", Severity.OUTAGE, Impact.INTENT, Remedy.ACCESS_RULES, MANUAL,
+					AccessChecks::absent),
+			new ConfigCheck("hba-trust-remote", Severity.SECURITY, Impact.NOW, Remedy.ACCESS_RULES,
 					PostgresChecks.MANUAL + "auth-trust.html", AccessChecks::trust),
-			new ConfigCheck("hba-open-to-all", Severity.SECURITY, Remedy.ACCESS_RULES, MANUAL, AccessChecks::open));
+			new ConfigCheck("hba-open-to-all", Severity.SECURITY, Impact.HARDENING, Remedy.ACCESS_RULES, MANUAL,
+					AccessChecks::open));
 
 	/** A list of rules, and a member that uses it. */
 	private record Rules(PatroniFile file, Entry source, List<HbaLine> lines) {
@@ -46,18 +50,11 @@ final class AccessChecks {
 		}
 
 		Entry login() {
-			return this.file.at("postgresql/authentication/replication").or(this.file.at("postgresql/replication"));
+			return this.file.login("replication");
 		}
 
 		boolean isWhole(Setup setup) {
-			return setup.companions()
-				.hba()
-				.stream()
-				.filter((sent) -> sent.rules() == this.source)
-				.map((sent) -> !sent.fragment())
-				.findFirst()
-				.orElse((this.source == setup.shared().at("postgresql/pg_hba")) ? setup.shared().whole()
-						: !this.file.fragment());
+			return HbaLine.isWhole(setup, this.file, this.source);
 		}
 
 	}
@@ -88,18 +85,11 @@ final class AccessChecks {
 		return lists;
 	}
 
-	private static boolean streams(Setup setup) {
-		return setup.list()
-			.stream()
-			.flatMap((list) -> list.rows().stream())
-			.anyMatch((row) -> row.state().equals("streaming"));
-	}
-
 	private static void absent(Setup setup, Verdict verdict) {
 		// Replicas copy the rules of the member that ran the bootstrap.
 		if (setup.filesOrNone().stream().noneMatch((file) -> HbaLine.source(setup, file).isSet())) {
 			PatroniFile file = setup.filesOrNone().get(0);
-			if (verdict.given(file.isWhole() && setup.shared().whole() && !streams(setup) && !setup.isDemo()
+			if (verdict.given(file.isWhole() && setup.shared().whole() && !setup.streams() && !setup.isDemo()
 					&& !setup.shared().isStandbyCluster() && !setup.managed(file, "parameters/hba_file").isSet(),
 					Need.HBA)) {
 				verdict.found(file.at("postgresql").line().keyOnly(), "");
@@ -108,35 +98,21 @@ final class AccessChecks {
 	}
 
 	private static void replication(Setup setup, Verdict verdict) {
-		if (setup.isDemo()) {
-			return;
-		}
-		List<Address> members = setup.members()
+		List<Rules> lists = lists(setup, verdict);
+		List<Member> members = verdict.wiring().members();
+		String rules = lists.isEmpty() ? ""
+				: replicationRules(members.stream().map(Member::address).toList(), lists.get(0));
+		Set<String> refused = verdict
+			.follow("# Add after the replication rules that work, but before any reject rule:\n" + rules)
 			.stream()
-			.map(Setup.Peer::address)
-			.filter((address) -> !address.isLoopback())
-			.toList();
-		for (Rules list : lists(setup, verdict)) {
-			String user = list.login().at("username").text();
-			List<HbaLine> rules = list.lines().stream().filter((rule) -> rule.isForReplication(user)).toList();
-			// The file can have been edited since the bootstrap, and a streaming replica
-			// suggests that it was.
-			boolean outdated = list.source() == list.file().at("bootstrap/pg_hba") && streams(setup);
-			verdict.given(members.size() > 1 || rules.stream().anyMatch((rule) -> rule.prefix() < 32), Need.LIST);
-			for (Address member : members.isEmpty() ? List.of(Address.of("")) : members) {
-				Optional<HbaLine> first = rules.stream()
-					.filter((rule) -> rule.covers(member).orElse(true))
-					.filter((rule) -> !(rule.rejects() && rule.type().equals("hostnossl")))
-					.findFirst();
-				if (verdict.given(first.isEmpty() || first.get().covers(member).isPresent(), Need.ADDRESSES)
-						&& first.map(HbaLine::rejects).orElse(true)
-						&& verdict.given(list.isWhole(setup) && !outdated, Need.HBA)) {
-					verdict.found(first.map(HbaLine::line).orElse(list.source().line()),
-							"# Add after the replication rules that work, but before any reject rule:\n"
-									+ replicationRules(members, list));
-					verdict.repair(() -> admit(setup, list, member));
-				}
-			}
+			.map(Link::from)
+			.collect(Collectors.toSet());
+		for (Rules list : lists) {
+			members.stream()
+				.filter((member) -> refused.contains(member.name()) && list.lines()
+					.stream()
+					.noneMatch((rule) -> rule.isForReplication("") && rule.covers(member.address()).orElse(true)))
+				.forEach((member) -> verdict.repair(() -> admit(setup, list, member.address())));
 		}
 	}
 

@@ -3,13 +3,13 @@ package dev.pghaadvisor.review.check;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.IniFile;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.paste.Passage;
@@ -33,18 +33,18 @@ final class BackupChecks {
 	private static final Pattern KEEPS = Pattern
 		.compile("! -[fe] |-[fe] \\S{1,300} (?:\\] )?[|][|]|cp -[a-z]{0,5}[ni]|no-clobber");
 
-	private static final Pattern STANZA = Pattern.compile("--stanza[= ][\"']?([\\w.-]+)");
-
 	private static final Pattern MOUNTED = Pattern.compile("/mnt/|/net/|nfs|nas\\b|share");
 
 	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("archive-unsafe", Severity.DATA_LOSS, Remedy.IN_PLACE, ARCHIVING, BackupChecks::archive),
-			new ConfigCheck("archiver-failing", Severity.DATA_LOSS, Remedy.IN_PLACE,
+			new ConfigCheck("archive-unsafe", Severity.DATA_LOSS, Impact.INTENT, Remedy.IN_PLACE, ARCHIVING,
+					BackupChecks::archive),
+			new ConfigCheck("archiver-failing", Severity.DATA_LOSS, Impact.NOW, Remedy.IN_PLACE,
 					PostgresChecks.MANUAL + "monitoring-stats.html", BackupChecks::archiver),
-			new ConfigCheck("backup-missing", Severity.DATA_LOSS, Remedy.SHARED, ARCHIVING, BackupChecks::missing),
-			new ConfigCheck("backup-config-mismatch", Severity.DATA_LOSS, Remedy.COMMAND, PGBACKREST,
+			new ConfigCheck("backup-missing", Severity.DATA_LOSS, Impact.HARDENING, Remedy.SHARED, ARCHIVING,
+					BackupChecks::missing),
+			new ConfigCheck("backup-config-mismatch", Severity.DATA_LOSS, Impact.INTENT, Remedy.COMMAND, PGBACKREST,
 					BackupChecks::mismatch),
-			new ConfigCheck("backup-on-member", Severity.DATA_LOSS, Remedy.COMMAND, PGBACKREST,
+			new ConfigCheck("backup-on-member", Severity.DATA_LOSS, Impact.HARDENING, Remedy.COMMAND, PGBACKREST,
 					BackupChecks::onMember));
 
 	private BackupChecks() {
@@ -154,11 +154,13 @@ final class BackupChecks {
 		if (files.isEmpty() || !verdict.given(!paths.isEmpty(), Need.PGBACKREST)) {
 			return;
 		}
+		verdict.follow(
+				"# For each member, with its own number:\npg1-host=<the member's own address>\npg1-port=<PostgreSQL's port>\npg1-path=<Patroni's data_dir>");
 		Set<String> folders = new HashSet<>();
 		for (PatroniFile member : verdict.given(setup.patroni(), Need.PATRONI)) {
 			folders.add(folder(member.at("postgresql/data_dir")));
-			Matcher stanza = STANZA.matcher(command(setup, member).text());
-			if (stanza.find() && files.stream().noneMatch((file) -> file.root().map().containsKey(stanza.group(1)))) {
+			String stanza = setup.stanza(member);
+			if (!stanza.isEmpty() && files.stream().noneMatch((file) -> file.root().map().containsKey(stanza))) {
 				verdict.found(command(setup, member).line(), "--stanza=<a section of pgbackrest.conf>");
 			}
 		}

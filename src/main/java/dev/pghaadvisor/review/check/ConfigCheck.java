@@ -2,7 +2,10 @@ package dev.pghaadvisor.review.check;
 
 import java.util.function.BiConsumer;
 
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.config.Topic;
+import dev.pghaadvisor.review.path.Wiring;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -10,14 +13,16 @@ import dev.pghaadvisor.text.Message;
  * {@code messages/review.properties}, and its examples in {@code review/examples.yaml}.
  *
  * @param severity the usual severity, which a finding can raise or lower
+ * @param impact the usual impact, which ranks a finding and can decide the first answer
  * @param source the URL that documents the behaviour
  */
-public record ConfigCheck(String id, Severity severity, Remedy remedy, String source, BiConsumer<Setup, Verdict> test) {
+public record ConfigCheck(String id, Severity severity, Impact impact, Remedy remedy, String source,
+		BiConsumer<Setup, Verdict> test) {
 
 	static final String PATRONI = "https://github.com/patroni/patroni/blob/de6b22c8/";
 
-	public Verdict run(Setup setup) {
-		Verdict verdict = new Verdict(this);
+	public Verdict run(Setup setup, Wiring wiring) {
+		Verdict verdict = new Verdict(this, wiring);
 		if (!Coverage.applies(this.id, setup)) {
 			verdict.skip();
 		}
@@ -26,6 +31,10 @@ public record ConfigCheck(String id, Severity severity, Remedy remedy, String so
 			verdict.given(!setup.companions().unread().contains(Coverage.topic(this.id)), Need.UNREAD);
 		}
 		return verdict;
+	}
+
+	public Topic topic() {
+		return Coverage.topic(this.id);
 	}
 
 	public Message title() {

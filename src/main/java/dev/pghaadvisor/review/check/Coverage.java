@@ -34,6 +34,7 @@ final class Coverage {
 		Set<Topic> unread = setup.companions().unread();
 		return (OVERRIDABLE.contains(id) && unread.contains(Topic.VARIABLES))
 				|| (Set.of("hba-absent", "backup-missing").contains(id) && unread.contains(topic(id)))
+				|| (id.equals("hba-absent") && unread.contains(Topic.PATRONI))
 				|| (id.equals("vip-not-tied-to-leader") && unread.contains(Topic.HAPROXY));
 	}
 

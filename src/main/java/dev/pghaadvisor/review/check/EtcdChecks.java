@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.EtcdFile;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Versions;
@@ -24,22 +25,23 @@ final class EtcdChecks {
 	private static final String MANUAL = "https://etcd.io/docs/v3.6/";
 
 	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("etcd-too-few-members", Severity.OUTAGE, Remedy.ETCD, MANUAL + "faq/", EtcdChecks::members),
-			new ConfigCheck("etcd-force-new-cluster", Severity.OUTAGE, Remedy.ETCD, MANUAL + "op-guide/recovery/",
-					EtcdChecks::forced),
-			new ConfigCheck("etcd-api-mismatch", Severity.OUTAGE, Remedy.ETCD, MANUAL + "upgrades/upgrade_3_6/",
-					EtcdChecks::api),
-			new ConfigCheck("etcd-login-unsupported", Severity.OUTAGE, Remedy.COMMAND,
+			new ConfigCheck("etcd-too-few-members", Severity.OUTAGE, Impact.NOW, Remedy.ETCD, MANUAL + "faq/",
+					EtcdChecks::members),
+			new ConfigCheck("etcd-force-new-cluster", Severity.OUTAGE, Impact.DOUBT, Remedy.ETCD,
+					MANUAL + "op-guide/recovery/", EtcdChecks::forced),
+			new ConfigCheck("etcd-api-mismatch", Severity.OUTAGE, Impact.NO_WRITES, Remedy.ETCD,
+					MANUAL + "upgrades/upgrade_3_6/", EtcdChecks::api),
+			new ConfigCheck("etcd-login-unsupported", Severity.OUTAGE, Impact.NO_WRITES, Remedy.COMMAND,
 					ConfigCheck.PATRONI + "docs/releases.rst", EtcdChecks::login),
-			new ConfigCheck("etcd-advertises-loopback", Severity.OUTAGE, Remedy.ETCD, MANUAL + "op-guide/clustering/",
-					EtcdChecks::advertised),
-			new ConfigCheck("etcd-single-endpoint", Severity.OUTAGE, Remedy.LOCAL,
+			new ConfigCheck("etcd-advertises-loopback", Severity.OUTAGE, Impact.DOUBT, Remedy.ETCD,
+					MANUAL + "op-guide/clustering/", EtcdChecks::advertised),
+			new ConfigCheck("etcd-single-endpoint", Severity.OUTAGE, Impact.REPAIR, Remedy.LOCAL,
 					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", EtcdChecks::endpoints),
-			new ConfigCheck("etcd-no-compaction", Severity.OUTAGE, Remedy.ETCD, MANUAL + "op-guide/maintenance/",
-					EtcdChecks::compaction),
-			new ConfigCheck("etcd-unprotected", Severity.SECURITY, Remedy.ETCD, MANUAL + "op-guide/security/",
-					EtcdChecks::unprotected),
-			new ConfigCheck("etcd-bootstrap-inconsistent", Severity.HYGIENE, Remedy.ETCD,
+			new ConfigCheck("etcd-no-compaction", Severity.OUTAGE, Impact.WEAK_DEFAULT, Remedy.ETCD,
+					MANUAL + "op-guide/maintenance/", EtcdChecks::compaction),
+			new ConfigCheck("etcd-unprotected", Severity.SECURITY, Impact.HARDENING, Remedy.ETCD,
+					MANUAL + "op-guide/security/", EtcdChecks::unprotected),
+			new ConfigCheck("etcd-bootstrap-inconsistent", Severity.HYGIENE, Impact.INTENT, Remedy.ETCD,
 					MANUAL + "op-guide/clustering/", EtcdChecks::bootstrap));
 
 	private EtcdChecks() {
@@ -50,7 +52,10 @@ final class EtcdChecks {
 	}
 
 	private static List<PatroniFile> clients(Setup setup, Verdict verdict) {
-		return verdict.given(setup.patroni().stream().filter((file) -> file.etcd().isSet()).toList(), Need.PATRONI);
+		List<PatroniFile> all = setup.patroni().stream().filter((file) -> file.etcd().isSet()).toList();
+		// Beside the members' files, an excerpt without a name is only an alternative.
+		List<PatroniFile> members = all.stream().filter(PatroniFile::namesAMember).toList();
+		return verdict.given(members.isEmpty() ? all : members, Need.PATRONI);
 	}
 
 	private static void members(Setup setup, Verdict verdict) {
@@ -60,8 +65,10 @@ final class EtcdChecks {
 			Line line = setup.etcdVoters().isEmpty()
 					? setup.etcd().get(0).at("initial-cluster").or(setup.etcd().get(0).settings()).line()
 					: setup.etcdVoters().get(0);
-			verdict.found((members < 3) ? Severity.OUTAGE : Severity.HYGIENE, line,
-					"etcdctl member add <name> --learner --peer-urls=<URL of the new member>\n# Start the new member, then:\netcdctl member promote <its ID>");
+			String add = "etcdctl member add <name> --learner --peer-urls=<URL of the new member>\n# Start the new member, then:\netcdctl member promote <its ID>";
+			verdict.follow(add);
+			verdict.found((members < 3) ? Severity.OUTAGE : Severity.HYGIENE, line, (members < 3) ? add
+					: "# Remove the member from Patroni's hosts first.\netcdctl member remove <its ID>");
 		}
 	}
 
@@ -90,6 +97,7 @@ final class EtcdChecks {
 	}
 
 	private static void api(Setup setup, Verdict verdict) {
+		verdict.follow("protocol: <http or https, as in etcd's client URLs>");
 		Versions versions = setup.versions();
 		for (PatroniFile client : clients(setup, verdict)) {
 			boolean v3 = client.at("etcd3").isSet();
@@ -98,14 +106,7 @@ final class EtcdChecks {
 			// etcd 3.4 turned v2 off, and its YAML file has the gateway off too. 3.6
 			// removed v2.
 			boolean offByDefault = !versions.isBefore("etcd", 3, 4) && (!v3 || versions.isBefore("etcd", 3, 5));
-			Entry endpoints = client.etcdEndpoints();
-			boolean https = client.etcd().at("protocol").word().equals("https") || endpoints.text().contains("https:")
-					|| endpoints.list().stream().anyMatch((one) -> one.text().contains("https:"));
-			if (!https && client.isWhole() && setup.variables().isEmpty() && !client.usesEtcdProxy()
-					&& isOnlyTls(setup)) {
-				verdict.found(client.etcd().line().keyOnly(), "protocol: https\ncacert: <etcd's CA>");
-			}
-			else if (off.isPresent()) {
+			if (off.isPresent()) {
 				verdict.found(off.get().at(flag).line(), write(off.get(), flag, "true"));
 			}
 			else if (!verdict.given(versions.knows("etcd"), Need.ETCD_VERSION)) {
@@ -270,6 +271,7 @@ final class EtcdChecks {
 
 	private static void bootstrap(Setup setup, Verdict verdict) {
 		Map<String, String> urls = new HashMap<>();
+		verdict.follow("");
 		for (EtcdFile file : files(setup, verdict)) {
 			Entry cluster = file.at("initial-cluster");
 			String name = file.at("name").text();

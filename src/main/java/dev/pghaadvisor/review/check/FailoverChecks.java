@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.MemberList;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Shared;
@@ -19,21 +20,21 @@ import dev.pghaadvisor.text.Message;
 final class FailoverChecks {
 
 	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("sync-not-effective", Severity.DATA_LOSS, Remedy.SHARED,
+			new ConfigCheck("sync-not-effective", Severity.DATA_LOSS, Impact.INTENT, Remedy.SHARED,
 					ConfigCheck.PATRONI + "docs/replication_modes.rst", FailoverChecks::synchronous),
-			new ConfigCheck("etcd3-lock-bug", Severity.DATA_LOSS, Remedy.COMMAND,
+			new ConfigCheck("etcd3-lock-bug", Severity.DATA_LOSS, Impact.NOW, Remedy.COMMAND,
 					"https://github.com/patroni/patroni/commit/1c7bf2f5", FailoverChecks::lockBug),
-			new ConfigCheck("watchdog-off", Severity.DATA_LOSS, Remedy.LOCAL, ConfigCheck.PATRONI + "docs/watchdog.rst",
-					FailoverChecks::watchdog),
-			new ConfigCheck("timers-unsafe", Severity.OUTAGE, Remedy.SHARED,
+			new ConfigCheck("watchdog-off", Severity.DATA_LOSS, Impact.WEAK_DEFAULT, Remedy.LOCAL,
+					ConfigCheck.PATRONI + "docs/watchdog.rst", FailoverChecks::watchdog),
+			new ConfigCheck("timers-unsafe", Severity.OUTAGE, Impact.INTENT, Remedy.SHARED,
 					ConfigCheck.PATRONI + "docs/dynamic_configuration.rst", FailoverChecks::timers),
-			new ConfigCheck("failover-lag-extreme", Severity.OUTAGE, Remedy.SHARED,
+			new ConfigCheck("failover-lag-extreme", Severity.OUTAGE, Impact.INTENT, Remedy.SHARED,
 					ConfigCheck.PATRONI + "docs/replication_modes.rst", FailoverChecks::lag),
-			new ConfigCheck("sync-strict-no-spare", Severity.OUTAGE, Remedy.COMMAND,
+			new ConfigCheck("sync-strict-no-spare", Severity.OUTAGE, Impact.NO_FAILOVER, Remedy.COMMAND,
 					ConfigCheck.PATRONI + "docs/replication_modes.rst", FailoverChecks::strict),
-			new ConfigCheck("failsafe-off", Severity.OUTAGE, Remedy.SHARED,
+			new ConfigCheck("failsafe-off", Severity.OUTAGE, Impact.WEAK_DEFAULT, Remedy.SHARED,
 					ConfigCheck.PATRONI + "docs/dcs_failsafe_mode.rst", FailoverChecks::failsafe),
-			new ConfigCheck("rewind-off", Severity.OUTAGE, Remedy.SHARED,
+			new ConfigCheck("rewind-off", Severity.OUTAGE, Impact.REPAIR, Remedy.SHARED,
 					ConfigCheck.PATRONI + "patroni/postgresql/rewind.py", FailoverChecks::rewind));
 
 	private FailoverChecks() {
@@ -111,11 +112,9 @@ final class FailoverChecks {
 					shared.at("ttl").or(shared.at("retry_timeout")).or(shared.at("loop_wait")).line(),
 					"ttl: %d\nloop_wait: %d\nretry_timeout: %d".formatted(fitted.ttl(), fitted.loopWait(),
 							fitted.retryTimeout()));
-			int ttl = shared.timers().corrected().ttl();
-			if (fitted.ttl() > ttl) {
-				int loop = Math.min(fitted.loopWait(), ttl / 3);
-				verdict.cost(Message.of("cost.longer-ttl", fitted.ttl(), fitted.ttl() - setup.timers().ttl(), ttl, loop,
-						Math.min(fitted.retryTimeout(), (ttl - loop) / 2)));
+			if (fitted.retryTimeout() < shared.timers().retryTimeout()) {
+				verdict.cost(Message.of("cost.shorter-retry", fitted.retryTimeout(),
+						fitted.loopWait() + 2 * shared.timers().retryTimeout()));
 			}
 			verdict.repair(() -> known ? PatroniEdits.shared(setup, "ttl", fitted.ttl())
 				.and(PatroniEdits.shared(setup, "loop_wait", fitted.loopWait()))
@@ -123,12 +122,12 @@ final class FailoverChecks {
 		}
 	}
 
-	/** Lengthens the ttl, because long retries are usually meant for a slow network. */
+	/** Keeps the ttl, because a longer one delays every failover. */
 	private static PatroniTimers fitted(PatroniTimers timers) {
-		int loop = Math.max(1, timers.loopWait());
+		int ttl = Math.max(20, timers.ttl());
 		int retry = Math.max(3, timers.retryTimeout());
-		return new PatroniTimers(Math.max(Math.max(20, timers.ttl()), loop + 2 * retry), loop, retry,
-				timers.primaryStartTimeout());
+		int loop = Math.max(1, Math.min(timers.loopWait(), Math.max(ttl / 3, ttl - 2 * retry)));
+		return new PatroniTimers(ttl, loop, Math.min(retry, (ttl - loop) / 2), timers.primaryStartTimeout());
 	}
 
 	private static void lag(Setup setup, Verdict verdict) {

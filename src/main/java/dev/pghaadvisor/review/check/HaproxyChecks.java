@@ -1,10 +1,7 @@
 package dev.pghaadvisor.review.check;
 
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -13,9 +10,8 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.settings.HaproxyTimers;
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Directive;
-import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.HaproxyFile;
-import dev.pghaadvisor.review.config.PatroniFile;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Proxy;
 import dev.pghaadvisor.review.config.RestPath;
 import dev.pghaadvisor.review.config.Setup;
@@ -24,6 +20,7 @@ import dev.pghaadvisor.review.edit.Change;
 import dev.pghaadvisor.review.edit.Edit;
 import dev.pghaadvisor.review.edit.HaproxyEdits;
 import dev.pghaadvisor.review.paste.Line;
+import dev.pghaadvisor.review.path.Link;
 
 /** Checks the proxies in front of PostgreSQL. */
 final class HaproxyChecks {
@@ -43,24 +40,22 @@ final class HaproxyChecks {
 	private static final int SHORTEST_IDLE = 600;
 
 	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("haproxy-role-blind", Severity.OUTAGE, Remedy.HAPROXY,
+			new ConfigCheck("haproxy-role-blind", Severity.OUTAGE, Impact.NO_WRITES, Remedy.HAPROXY,
 					ConfigCheck.PATRONI + "docs/rest_api.rst", HaproxyChecks::roleBlind),
-			new ConfigCheck("haproxy-check-cannot-pass", Severity.OUTAGE, Remedy.HAPROXY, MANUAL + "#5.2-check",
-					HaproxyChecks::cannotPass),
-			new ConfigCheck("haproxy-http-mode", Severity.OUTAGE, Remedy.HAPROXY, MANUAL + "#4.2-mode",
-					HaproxyChecks::httpMode),
-			new ConfigCheck("haproxy-sync-path", Severity.OUTAGE, Remedy.HAPROXY,
+			new ConfigCheck("haproxy-check-cannot-pass", Severity.OUTAGE, Impact.NO_WRITES, Remedy.HAPROXY,
+					MANUAL + "#5.2-check", HaproxyChecks::cannotPass),
+			new ConfigCheck("haproxy-http-mode", Severity.OUTAGE, Impact.NO_WRITES, Remedy.HAPROXY,
+					MANUAL + "#4.2-mode", HaproxyChecks::httpMode),
+			new ConfigCheck("haproxy-sync-path", Severity.OUTAGE, Impact.NOW, Remedy.HAPROXY,
 					ConfigCheck.PATRONI + "docs/rest_api.rst", HaproxyChecks::syncPath),
-			new ConfigCheck("haproxy-member-missing", Severity.OUTAGE, Remedy.HAPROXY,
-					ConfigCheck.PATRONI + "haproxy.cfg", HaproxyChecks::members),
-			new ConfigCheck("haproxy-idle-timeout-short", Severity.OUTAGE, Remedy.HAPROXY,
+			new ConfigCheck("haproxy-idle-timeout-short", Severity.OUTAGE, Impact.WEAK_DEFAULT, Remedy.HAPROXY,
 					MANUAL + "#4.2-timeout%20tunnel", HaproxyChecks::idle),
-			new ConfigCheck("haproxy-stats-open", Severity.SECURITY, Remedy.HAPROXY, MANUAL + "#4.2-stats%20admin",
-					HaproxyChecks::statistics),
-			new ConfigCheck("haproxy-keeps-sessions", Severity.SLOW_FAILOVER, Remedy.HAPROXY,
+			new ConfigCheck("haproxy-stats-open", Severity.SECURITY, Impact.HARDENING, Remedy.HAPROXY,
+					MANUAL + "#4.2-stats%20admin", HaproxyChecks::statistics),
+			new ConfigCheck("haproxy-keeps-sessions", Severity.SLOW_FAILOVER, Impact.WEAK_DEFAULT, Remedy.HAPROXY,
 					MANUAL + "#5.2-on-marked-down", HaproxyChecks::sessions),
-			new ConfigCheck("haproxy-slow-checks", Severity.SLOW_FAILOVER, Remedy.HAPROXY, MANUAL + "#5.2-inter",
-					HaproxyChecks::slow));
+			new ConfigCheck("haproxy-slow-checks", Severity.SLOW_FAILOVER, Impact.WEAK_DEFAULT, Remedy.HAPROXY,
+					MANUAL + "#5.2-inter", HaproxyChecks::slow));
 
 	private HaproxyChecks() {
 	}
@@ -83,17 +78,11 @@ final class HaproxyChecks {
 	}
 
 	private static void roleBlind(Setup setup, Verdict verdict) {
+		Set<Line> blind = verdict.follow(CHECK).stream().map(Link::caller).collect(Collectors.toSet());
 		for (Proxy proxy : wholeWrites(setup, verdict)) {
-			Directive step = proxy.get("tcp-check");
-			boolean opaque = proxy.get("check").word(1).equals("external-check")
-					|| (step.isPresent() && !step.word(1).equals("connect"))
-					|| proxy.servers().stream().anyMatch((server) -> server.has("agent-check") || server.has("track"));
-			if (proxy.servers().size() > 1 && verdict.given(!opaque, Need.AGENT) && isRoleBlind(proxy)
-					&& verdict.given(!setup.isPoolerTier(proxy), Need.POOLER_TIER)) {
-				verdict.found(proxy.request().or(proxy.header()).line(), CHECK);
-				// The tcp-check lines would have to go too.
-				verdict.repair(() -> step.isPresent() ? Change.NONE
-						: askPatroni(setup, proxy, HaproxyEdits.leaderCheck(proxy)));
+			// The tcp-check lines would have to go too.
+			if (blind.contains(proxy.request().or(proxy.header()).line()) && !proxy.get("tcp-check").isPresent()) {
+				verdict.repair(() -> askPatroni(setup, proxy, HaproxyEdits.leaderCheck(proxy)));
 			}
 		}
 	}
@@ -174,93 +163,13 @@ final class HaproxyChecks {
 		}
 	}
 
-	private static boolean isRoleBlind(Proxy proxy) {
-
-		return !proxy.checksHttp()
-				|| proxy.servers().stream().anyMatch((server) -> !server.has("check") && !server.has("disabled"))
-				|| (proxy.path() == RestPath.EVERY_MEMBER && !proxy.expectsBody());
-	}
-
 	private static void cannotPass(Setup setup, Verdict verdict) {
-		List<Entry> apis = setup.patroni()
-			.stream()
-			.filter(PatroniFile::isWhole)
-			.map((file) -> file.at("restapi"))
-			.toList();
-		Set<String> ports = Stream
-			.concat(Stream.of("8008"), apis.stream().map((api) -> Address.of(api.at("listen").text()).port()))
-			.collect(Collectors.toSet());
-		boolean tls = apis.stream().allMatch((api) -> api.at("certfile").isSet());
-		boolean plain = apis.stream().noneMatch((api) -> api.at("certfile").isSet())
-				&& !setup.variables().contains("PATRONI_RESTAPI_CERTFILE");
-		boolean certificates = apis.stream().allMatch((api) -> api.at("verify_client").word().equals("required"));
+		verdict.follow(CHECK);
 		for (Proxy proxy : wholeDatabases(setup, verdict)) {
-			RestPath path = proxy.path();
-			proxy.servers().stream().filter((server) -> proxy.checksHttp() && server.has("check")).forEach((server) -> {
-				String port = proxy.checkPort(server);
-				if (port.equals(server.address().port()) && server.hasDatabasePort() && !server.has("addr")) {
-					verdict.found(server.line(), CHECK);
-					verdict.repair(() -> askPatroni(setup, proxy, Change.NONE));
-				}
-				else if (ports.contains(port) && path == RestPath.NOBODY) {
-					verdict.found(proxy.request().line(), CHECK);
-				}
-				else if (verdict.given(!apis.isEmpty(), Need.WHOLE_PATRONI)
-						&& verdict.given(ports.contains(port), Need.API_PORT)) {
-					if (proxy.checksWithTls(server) ? plain : tls) {
-						verdict.found(server.line(),
-								tls ? "default-server check-ssl ca-file <CA>" : "default-server no-check-ssl");
-					}
-					else if (tls && certificates && !server.has("crt")) {
-						verdict.found(server.line(), "default-server check-ssl ca-file <CA> crt <client certificate>");
-					}
-				}
-			});
-		}
-	}
-
-	private static void members(Setup setup, Verdict verdict) {
-		List<Setup.Peer> members = verdict.given(setup.members(), Need.LIST);
-		for (Proxy proxy : wholeWrites(setup, verdict)) {
-			Set<String> known = new HashSet<>();
-			proxy.servers()
-				.forEach((server) -> known.addAll(List.of(server.name().toLowerCase(Locale.ROOT),
-						shortName(server.address()), server.address().host() + ":" + server.address().port())));
-			// Members on one machine differ only in their ports.
-			Predicate<Setup.Peer> listed = (member) -> known.contains(member.name())
-					|| known.contains(member.address().isLoopback()
-							? member.address().host() + ":" + member.address().port() : shortName(member.address()));
-			boolean addresses = proxy.servers().stream().allMatch((server) -> server.address().isIp());
-			// A single server can be a virtual IP, and other networks hide a match.
-			boolean comparable = members.stream().anyMatch(listed) && !proxy.get("server-template").isPresent();
-			for (Setup.Peer member : members) {
-				if (member.promotable() && (!listed.test(member) || hidesBehindAnother(member, members, proxy, known))
-						&& verdict.given(
-								comparable && member.address().isKnown()
-										&& (addresses == member.address().isIp()
-												|| members.stream().anyMatch((other) -> known.contains(other.name()))),
-								Need.ADDRESSES)) {
-					verdict.found(proxy.header().line(),
-							proxy.header()
-								.line()
-								.with("server %s %s:%s check port <its API port>".formatted(member.name(),
-										listed.test(member) ? "<its address>" : member.address().host(),
-										member.address().port().isEmpty() ? "5432" : member.address().port()))
-								.shown());
-				}
+			if (proxy.checksHttp() && proxy.servers().stream().anyMatch(proxy::checksDatabasePort)) {
+				verdict.repair(() -> askPatroni(setup, proxy, Change.NONE));
 			}
 		}
-	}
-
-	/** A member with a copied address only seems to be listed. */
-	private static boolean hidesBehindAnother(Setup.Peer member, List<Setup.Peer> members, Proxy proxy,
-			Set<String> known) {
-		return proxy.servers().size() < members.size() && !known.contains(member.name()) && members.stream()
-			.anyMatch((other) -> known.contains(other.name()) && other.address().equals(member.address()));
-	}
-
-	private static String shortName(Address address) {
-		return address.isIp() ? address.host() : address.host().split("[.]", 2)[0];
 	}
 
 	private static void idle(Setup setup, Verdict verdict) {
@@ -310,7 +219,7 @@ final class HaproxyChecks {
 	private static void slow(Setup setup, Verdict verdict) {
 		Set<Proxy> whole = Set.copyOf(wholeWrites(setup, verdict));
 		for (Proxy proxy : writes(setup, verdict)) {
-			if (isRoleBlind(proxy) || proxy.path() == RestPath.NOBODY) {
+			if (proxy.isRoleBlind() || proxy.path() == RestPath.NOBODY) {
 				verdict.skip();
 				continue;
 			}

@@ -4,10 +4,13 @@ import java.util.List;
 
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.IniFile;
 import dev.pghaadvisor.review.config.MemberList;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Service;
 import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.paste.Passage;
 
 /** Checks where the members run and keep their data. */
 final class HostingChecks {
@@ -15,14 +18,48 @@ final class HostingChecks {
 	private static final String COMPOSE = "https://docs.docker.com/reference/compose-file/";
 
 	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("patroni-not-started", Severity.OUTAGE, Remedy.COMMAND, COMPOSE + "services/#command",
-					HostingChecks::image),
-			new ConfigCheck("members-share-host", Severity.OUTAGE, Remedy.COMMAND, COMPOSE + "deploy/#placement",
-					HostingChecks::oneHost),
-			new ConfigCheck("data-not-persistent", Severity.DATA_LOSS, Remedy.COMMAND, COMPOSE + "services/#volumes",
-					HostingChecks::storage));
+			new ConfigCheck("patroni-not-started", Severity.OUTAGE, Impact.NO_WRITES, Remedy.COMMAND,
+					COMPOSE + "services/#command", HostingChecks::image),
+			new ConfigCheck("members-share-host", Severity.OUTAGE, Impact.NO_FAILOVER, Remedy.COMMAND,
+					COMPOSE + "deploy/#placement", HostingChecks::oneHost),
+			new ConfigCheck("data-not-persistent", Severity.DATA_LOSS, Impact.INTENT, Remedy.COMMAND,
+					COMPOSE + "services/#volumes", HostingChecks::storage),
+			new ConfigCheck("unit-unsafe", Severity.OUTAGE, Impact.REPAIR, Remedy.UNIT,
+					ConfigCheck.PATRONI + "extras/startup-scripts/patroni.service", HostingChecks::unit));
 
 	private HostingChecks() {
+	}
+
+	private static void unit(Setup setup, Verdict verdict) {
+		List<IniFile> units = setup.companions().of(Passage.Kind.UNIT);
+		if (units.isEmpty()) {
+			verdict.skip();
+		}
+		for (IniFile file : units) {
+			Entry unit = file.root().at("Service");
+			// A drop-in inherits the rest.
+			boolean whole = !file.fragment() && !file.hint().contains(".d/") && file.root().at("Unit").isPresent();
+			Entry kill = unit.at("killmode");
+			if (kill.isSet() ? !kill.word().matches("process|none") : whole) {
+				verdict.found(kill.or(unit).line(), "KillMode=process");
+			}
+			if (unit.at("killsignal").word().matches("(sig)?(kill|quit)|9|3")) {
+				verdict.found(unit.at("killsignal").line(), "KillSignal=SIGTERM");
+			}
+			// PostgreSQL refuses to run as root, and Patroni never forks.
+			if (unit.at("user").isSet() ? unit.at("user").word().equals("root") : whole) {
+				verdict.found(Severity.OUTAGE, Impact.DOUBT, unit.at("user").or(unit.at("execstart")).line().keyOnly(),
+						"User=postgres");
+			}
+			if (unit.at("type").word().equals("forking")) {
+				verdict.found(Severity.OUTAGE, Impact.DOUBT, unit.at("type").line(), "Type=simple");
+			}
+			if (unit.at("privatedevices").isOn() && setup.patroni()
+				.stream()
+				.anyMatch((one) -> one.at("watchdog/mode").word().startsWith("require"))) {
+				verdict.found(Severity.OUTAGE, Impact.DOUBT, unit.at("privatedevices").line(), "PrivateDevices=no");
+			}
+		}
 	}
 
 	private static void image(Setup setup, Verdict verdict) {

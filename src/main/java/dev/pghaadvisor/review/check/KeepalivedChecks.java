@@ -6,18 +6,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Block;
 import dev.pghaadvisor.review.config.CheckScript;
 import dev.pghaadvisor.review.config.Directive;
-import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.VrrpInstance;
 import dev.pghaadvisor.review.edit.Change;
 import dev.pghaadvisor.review.edit.Edit;
+import dev.pghaadvisor.review.path.Link;
+import dev.pghaadvisor.review.path.Wiring;
 
 /** Checks that the virtual IP goes where the service is. */
 final class KeepalivedChecks {
@@ -32,17 +33,19 @@ final class KeepalivedChecks {
 	private static final int MOST_PEERS = 16;
 
 	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("vip-not-tied-to-leader", Severity.OUTAGE, Remedy.KEEPALIVED, MANUAL,
+			new ConfigCheck("vip-not-tied-to-leader", Severity.OUTAGE, Impact.NO_WRITES, Remedy.KEEPALIVED, MANUAL,
 					KeepalivedChecks::leader),
-			new ConfigCheck("vip-check-ineffective", Severity.OUTAGE, Remedy.KEEPALIVED, MANUAL,
+			new ConfigCheck("vip-check-ineffective", Severity.OUTAGE, Impact.INTENT, Remedy.KEEPALIVED, MANUAL,
 					KeepalivedChecks::ineffective),
-			new ConfigCheck("vip-weight-ineffective", Severity.OUTAGE, Remedy.KEEPALIVED, MANUAL,
+			new ConfigCheck("vip-script-user", Severity.OUTAGE, Impact.INTENT, Remedy.KEEPALIVED, MANUAL,
+					KeepalivedChecks::user),
+			new ConfigCheck("vip-weight-ineffective", Severity.OUTAGE, Impact.INTENT, Remedy.KEEPALIVED, MANUAL,
 					KeepalivedChecks::weights),
-			new ConfigCheck("vip-unreachable", Severity.OUTAGE, Remedy.KEEPALIVED, MANUAL,
+			new ConfigCheck("vip-unreachable", Severity.OUTAGE, Impact.NO_WRITES, Remedy.KEEPALIVED, MANUAL,
 					KeepalivedChecks::unreachable),
-			new ConfigCheck("vrrp-peers-differ", Severity.OUTAGE, Remedy.KEEPALIVED,
+			new ConfigCheck("vrrp-peers-differ", Severity.OUTAGE, Impact.DOUBT, Remedy.KEEPALIVED,
 					"https://www.rfc-editor.org/rfc/rfc3768#section-7.1", KeepalivedChecks::peers),
-			new ConfigCheck("vip-check-reads-json", Severity.HYGIENE, Remedy.KEEPALIVED,
+			new ConfigCheck("vip-check-reads-json", Severity.HYGIENE, Impact.WEAK_DEFAULT, Remedy.KEEPALIVED,
 					ConfigCheck.PATRONI + "docs/rest_api.rst", KeepalivedChecks::json));
 
 	private KeepalivedChecks() {
@@ -50,55 +53,67 @@ final class KeepalivedChecks {
 
 	private static void leader(Setup setup, Verdict verdict) {
 		verdict.given(setup.vrrp(), Need.KEEPALIVED);
+		verdict.follow(LEADER_CHECK);
 		for (VrrpInstance instance : setup.writeVips()) {
-			if (!setup.haproxy().isEmpty() || instance.tests(CheckScript.Tests.PROXY)) {
-				continue;
-			}
-			boolean asksLeader = instance.tests(CheckScript.Tests.LEADER)
-					|| instance.tests(CheckScript.Tests.ROLE_IN_JSON);
-			if (asksLeader && instance.isOnlyWeighted()) {
-				verdict.found(instance.tracked().get(0).weightLine(), LEADER_CHECK);
-				verdict.repair(() -> unweighted(setup, instance));
-			}
-			else if (!asksLeader
-					&& verdict.given(!instance.tracked().isEmpty() && !instance.tests(CheckScript.Tests.UNKNOWN)
-							&& !instance.tests(CheckScript.Tests.NOTHING), Need.SCRIPT)
-					&& instance.tests(CheckScript.Tests.ANY_MEMBER)) {
-				verdict.found(instance.tracked().get(0).command().line(), LEADER_CHECK);
+			// Even with priorities that work, a replica holds the address while no member
+			// leads.
+			if (setup.isDirect() && instance.isOnlyWeighted()
+					&& (instance.tests(CheckScript.Tests.LEADER) || instance.tests(CheckScript.Tests.ROLE_IN_JSON))) {
+				verdict.found(Severity.HYGIENE, instance.tracked().get(0).weightLine(), LEADER_CHECK);
+				verdict.repair(() -> unweighted(setup, instance, verdict.wiring()));
 			}
 		}
 	}
 
 	private static void ineffective(Setup setup, Verdict verdict) {
-		List<Address> apis = setup.patroni()
-			.stream()
-			.map((file) -> Address.of(file.at("restapi/listen").text()))
-			.toList();
+		Impact impact = impact(setup);
 		String tracking = "track_script {\n    <name of a vrrp_script>\n}";
 		for (VrrpInstance instance : verdict.given(setup.vrrp(), Need.KEEPALIVED)) {
 			if ((instance.tracked().isEmpty() || !instance.undefined().isEmpty()) && !instance.otherChecks()
 					&& verdict.given(!instance.fragment(), Need.KEEPALIVED)) {
-				verdict.found(instance.undefined().isEmpty() ? instance.block().directive().line()
-						: instance.undefined().get(0), tracking);
+				verdict.found(Severity.OUTAGE, impact, instance.undefined().isEmpty()
+						? instance.block().directive().line() : instance.undefined().get(0), tracking);
 			}
 			for (VrrpInstance.Tracked tracked : instance.tracked()) {
 				String command = String.join(" ", tracked.command().words());
 				// Since 2.0, Keepalived runs the command without a shell.
 				if (command.matches(".*([|>]|&&).*") && !command.matches(".*sh -\\w?c .*")
 						&& !setup.versions().isBefore("keepalived", 2)) {
-					verdict.found(tracked.command().line(), "script \"/etc/keepalived/check.sh\"");
+					verdict.found(Severity.OUTAGE, impact, tracked.command().line(),
+							"script \"/etc/keepalived/check.sh\"");
 				}
 				else if (tracked.script().tests() == CheckScript.Tests.NOTHING) {
-					verdict.found(tracked.script().line(),
+					verdict.found(Severity.OUTAGE, impact, tracked.script().line(),
 							(tracked.script().line() == tracked.command().line())
 									? "script \"/usr/bin/curl -fsS -m 2.8 -o /dev/null <the same URL>\""
 									: "exec /usr/bin/curl -fsS -m 2.8 -o /dev/null <the same URL>");
 				}
-				else if (!apis.isEmpty() && apis.stream()
-					.allMatch((api) -> api.isIp() && !api.isLoopback() && tracked.script().asksLoopback(api.port()))) {
-					verdict.found(tracked.script().line(), "# Patroni doesn't listen on loopback.\n" + CURL);
-				}
 				verdict.given(tracked.script().tests() != CheckScript.Tests.UNKNOWN, Need.SCRIPT);
+			}
+		}
+	}
+
+	/** In front of HAProxy, the address doesn't have to move when the leader changes. */
+	private static Impact impact(Setup setup) {
+		return setup.isDirect() ? Impact.DOUBT : Impact.INTENT;
+	}
+
+	private static void user(Setup setup, Verdict verdict) {
+		for (VrrpInstance instance : verdict.given(setup.vrrp(), Need.KEEPALIVED)) {
+			VrrpInstance.Globals globals = instance.globals();
+			for (VrrpInstance.Tracked tracked : instance.tracked()) {
+				Directive user = tracked.user().or(globals.user());
+				if (globals.security().isPresent() && !user.isPresent()
+						&& verdict.given(!instance.fragment(), Need.KEEPALIVED)) {
+					verdict.found(Severity.OUTAGE, impact(setup), globals.security().line(),
+							"script_user <an existing user>");
+				}
+				// Only root and the process's own user can signal it.
+				if (user.word(1).matches("nobody|keepalived(_script)?")
+						&& tracked.script().line().text().matches(".*\\b(killall|pkill) -0 .*")) {
+					verdict.found(Severity.OUTAGE, (tracked.weight() == 0) ? Impact.DOUBT : impact(setup), user.line(),
+							"script \"/usr/bin/pgrep -x <program>\"");
+				}
 			}
 		}
 	}
@@ -114,18 +129,19 @@ final class KeepalivedChecks {
 			if (!instance.preempts() || (verdict.given(!peers.isEmpty(), Need.PEER_KEEPALIVED)
 					&& peers.stream().allMatch((peer) -> instance.priority(false) >= peer.priority(true)))) {
 				verdict.found(instance.tracked().get(0).weightLine(), "weight 0");
-				verdict.repair(() -> unweighted(setup, instance));
+				verdict.repair(() -> unweighted(setup, instance, verdict.wiring()));
 			}
 		}
 	}
 
 	/** Without a weight, a check that always fails takes the VIP from every host. */
-	private static Change unweighted(Setup setup, VrrpInstance instance) {
+	private static Change unweighted(Setup setup, VrrpInstance instance, Wiring wiring) {
 		boolean works = instance.tracked()
 			.stream()
 			.allMatch((one) -> Set.of(CheckScript.Tests.LEADER, CheckScript.Tests.PROXY).contains(one.script().tests())
 					&& !one.weightLine().text().contains("reverse"))
-				&& !ConfigChecks.find("vip-check-ineffective").orElseThrow().run(setup).isFound();
+				&& !ConfigChecks.find("vip-check-ineffective").orElseThrow().run(setup, wiring).isFound()
+				&& wiring.of("vip-check-cannot-pass").stream().noneMatch(Link::isFaulty);
 		return works
 				? Change
 					.of(instance.tracked().stream().map((one) -> Edit.value(one.weightLine(), "weight", "0")).toList())
@@ -160,25 +176,7 @@ final class KeepalivedChecks {
 	}
 
 	private static void unreachable(Setup setup, Verdict verdict) {
-		List<Address> proxy = setup.writes()
-			.stream()
-			.flatMap((backend) -> backend.frontends().stream())
-			.distinct()
-			.flatMap((frontend) -> frontend.binds().stream())
-			.toList();
-		Entry listen = setup.patroni()
-			.stream()
-			.map((file) -> file.at("postgresql/listen"))
-			.findFirst()
-			.orElse(Entry.ABSENT);
-		boolean direct = setup.haproxy().isEmpty() && setup.pgbouncer().isEmpty();
-		List<Address> service = direct ? listen.addresses() : proxy;
-		boolean specific = !service.isEmpty() && service.stream().allMatch(Address::isIp);
-		Set<String> bound = service.stream().map(Address::host).collect(Collectors.toSet());
-		boolean boundToVip = setup.vrrp()
-			.stream()
-			.flatMap((instance) -> instance.vips().stream())
-			.anyMatch(bound::contains);
+		verdict.follow(setup.isDirect() ? "listen: 0.0.0.0:<port>" : "bind *:<port>");
 		for (VrrpInstance instance : verdict.given(setup.vrrp(), Need.KEEPALIVED)) {
 			Directive drops = instance.block()
 				.get("no_accept")
@@ -186,11 +184,6 @@ final class KeepalivedChecks {
 			if (drops.isPresent() && !instance.isOwner() && !drops.word(1).matches("off|false|no")) {
 				verdict.found(drops.line(), "# " + drops.word(0));
 				verdict.repair(() -> Change.of(Edit.commentOut(drops.line())));
-			}
-			else if (specific && !boundToVip && !instance.vips().isEmpty()
-					&& instance.tests(direct ? CheckScript.Tests.LEADER : CheckScript.Tests.PROXY)) {
-				verdict.found(direct ? listen.line() : setup.writes().get(0).header().line(),
-						direct ? "listen: 0.0.0.0:<port>" : "bind *:<port>");
 			}
 		}
 	}
@@ -259,7 +252,9 @@ final class KeepalivedChecks {
 		for (CheckScript script : verdict.given(scripts, Need.SCRIPT)) {
 			verdict.given(script.tests() != CheckScript.Tests.UNKNOWN, Need.SCRIPT);
 			if (script.tests() == CheckScript.Tests.ROLE_IN_JSON) {
-				verdict.found(script.role().equals(absent) ? Severity.OUTAGE : Severity.HYGIENE, script.line(), CURL);
+				boolean never = script.role().equals(absent);
+				verdict.found(never ? Severity.OUTAGE : Severity.HYGIENE, never ? Impact.DOUBT : Impact.WEAK_DEFAULT,
+						script.line(), CURL);
 			}
 		}
 	}

@@ -26,7 +26,14 @@ enum Level {
 
 	TAGS("tags:", "nofailover noloadbalance clonefrom nosync nostream replicatefrom failover_priority sync_priority"),
 
-	PARAMETERS("postgresql:\n  parameters:", "");
+	/** Its keys are only those whose misspelling costs most. */
+	PARAMETERS("postgresql:\n  parameters:",
+			"synchronous_commit archive_mode archive_command password_encryption max_connections max_slot_wal_keep_size"),
+
+	RESTAPI("restapi:",
+			"listen connect_address authentication auth certfile keyfile keyfile_password cafile ciphers verify_client allowlist allowlist_include_members"),
+
+	WATCHDOG("watchdog:", "mode device driver safety_margin");
 
 	/** The usual PostgreSQL parameters. Patroni always ignores port and cluster_name. */
 	private static final Pattern PARAMETER = Pattern
@@ -44,7 +51,9 @@ enum Level {
 	}
 
 	boolean reads(String key) {
-		return (this == PARAMETERS) ? PARAMETER.matcher(key).matches() : this.keys.contains(key);
+		return (this == PARAMETERS)
+				? this.keys.contains(key) || (PARAMETER.matcher(key).matches() && meant(key).isEmpty())
+				: this.keys.contains(key);
 	}
 
 	static Optional<Level> of(String key) {

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.review.check;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
 
@@ -15,19 +17,17 @@ import dev.pghaadvisor.review.config.Setup;
 final class MemberChecks {
 
 	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("member-name-duplicate", Severity.DATA_LOSS, Remedy.LOCAL,
+			new ConfigCheck("member-name-duplicate", Severity.DATA_LOSS, Impact.DOUBT, Remedy.LOCAL,
 					ConfigCheck.PATRONI + "patroni/__main__.py", MemberChecks::duplicateNames),
-			new ConfigCheck("cluster-identity-differs", Severity.DATA_LOSS, Remedy.LOCAL,
+			new ConfigCheck("cluster-identity-differs", Severity.DATA_LOSS, Impact.NO_WRITES, Remedy.LOCAL,
 					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", MemberChecks::identity),
-			new ConfigCheck("connect-address-unreachable", Severity.OUTAGE, Remedy.LOCAL,
-					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", MemberChecks::connectAddress),
-			new ConfigCheck("dcs-single-endpoint", Severity.OUTAGE, Remedy.LOCAL,
+			new ConfigCheck("dcs-single-endpoint", Severity.OUTAGE, Impact.NOW, Remedy.LOCAL,
 					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", MemberChecks::otherDcs),
 
-			new ConfigCheck("restapi-unprotected", Severity.SECURITY, Remedy.LOCAL,
-					ConfigCheck.PATRONI + "docs/security.rst", MemberChecks::restApi),
-			new ConfigCheck("password-from-sample", Severity.SECURITY, Remedy.LOCAL,
-					ConfigCheck.PATRONI + "postgres0.yml", MemberChecks::samplePasswords));
+			new ConfigCheck("password-from-sample", Severity.SECURITY, Impact.HARDENING, Remedy.LOCAL,
+					ConfigCheck.PATRONI + "postgres0.yml", MemberChecks::samplePasswords),
+			new ConfigCheck("restapi-unprotected", Severity.SECURITY, Impact.HARDENING, Remedy.LOCAL,
+					ConfigCheck.PATRONI + "docs/security.rst", MemberChecks::restApi));
 
 	private MemberChecks() {
 	}
@@ -42,7 +42,9 @@ final class MemberChecks {
 				continue;
 			}
 			PatroniFile other = seen.putIfAbsent(name.text(), file);
-			if (other != null && !other.address().equals(file.address())
+			if (other != null
+					&& (file.isWhole() && other.isWhole() ? !other.address().equals(file.address())
+							: other.address().isNeighbourOf(file.address()))
 					&& !differ(file.at("scope").text(), other.at("scope").text())) {
 				verdict.found(name.line(), "name: <unique name>");
 			}
@@ -50,7 +52,12 @@ final class MemberChecks {
 	}
 
 	private static void identity(Setup setup, Verdict verdict) {
-		List<PatroniFile> files = setup.patroni();
+		// An excerpt without a name might be an alternative, or for another cluster.
+		List<PatroniFile> files = setup.patroni()
+			.stream()
+			.filter(PatroniFile::namesAMember)
+			.sorted(Comparator.comparing((file) -> !file.isWhole()))
+			.toList();
 		if (!verdict.given(files.size() > 1, Need.ALL_PATRONI)) {
 			return;
 		}
@@ -72,41 +79,6 @@ final class MemberChecks {
 	private static boolean differ(String one, String other) {
 		return !one.isEmpty() && !other.isEmpty() && !Address.isPlaceholder(one) && !Address.isPlaceholder(other)
 				&& !one.equals(other);
-	}
-
-	private static void connectAddress(Setup setup, Verdict verdict) {
-		if (setup.isDemo()) {
-			return;
-		}
-		Map<Address, String> names = new HashMap<>();
-		for (PatroniFile file : verdict.given(setup.patroni(), Need.PATRONI)) {
-			Entry own = file.at("postgresql/connect_address");
-			String name = file.at("name").text();
-			if (Address.of(own.text()).isKnown()
-					&& differ(name, names.computeIfAbsent(Address.of(own.text()), (first) -> name))) {
-				verdict.found(own.line(), "connect_address: <this host's address>:<its port>");
-			}
-			Map.of("restapi", "8008", "postgresql", "5432")
-				.entrySet()
-				.stream()
-				.sorted(Map.Entry.comparingByKey())
-				.forEach((section) -> {
-					Entry advertised = file.at(section.getKey() + "/connect_address");
-					Address address = Address.of(advertised.text());
-					String corrected = "%s:\n  listen: 0.0.0.0:%2$s\n  connect_address: <this host's address>:%2$s"
-						.formatted(section.getKey(), section.getValue());
-					if (advertised.isSet() && (address.isLoopback() || address.isWildcard())) {
-						verdict.found(advertised.line(), corrected);
-					}
-					else if (file.listensOnLoopback(section.getKey())) {
-						verdict.found(file.at(section.getKey() + "/listen").line(), corrected);
-					}
-					else if (!advertised.isSet()
-							&& !Address.of(file.at(section.getKey() + "/listen").text()).isKnown()) {
-						verdict.needs(Need.ENVIRONMENT);
-					}
-				});
-		}
 	}
 
 	private static void restApi(Setup setup, Verdict verdict) {
@@ -150,9 +122,10 @@ final class MemberChecks {
 
 	/** Consul expects an agent on each member's own host. */
 	private static void otherDcs(Setup setup, Verdict verdict) {
+		verdict.follow("");
 		List<PatroniFile> files = setup.patroni()
 			.stream()
-			.filter((file) -> file.otherDcs().isPresent() && file.dcsEndpoints().isSet())
+			.filter((file) -> file.otherDcs().isPresent() && file.dcsEndpoints().isSet() && !file.at("raft").isSet())
 			.toList();
 		if (files.isEmpty()) {
 			verdict.skip();

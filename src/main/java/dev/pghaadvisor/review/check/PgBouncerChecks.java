@@ -9,6 +9,7 @@ import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Directive;
 import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.HaproxyFile;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PgBouncerFile;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.edit.Change;
@@ -27,13 +28,13 @@ final class PgBouncerChecks {
 	private static final int RESERVED = 10;
 
 	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("pgbouncer-fixed-host", Severity.OUTAGE, Remedy.PGBOUNCER, MANUAL + "#host",
-					PgBouncerChecks::fixedHost),
-			new ConfigCheck("connection-limits-mismatch", Severity.OUTAGE, Remedy.HAPROXY,
+			new ConfigCheck("pgbouncer-fixed-host", Severity.OUTAGE, Impact.NO_WRITES, Remedy.PGBOUNCER,
+					MANUAL + "#host", PgBouncerChecks::fixedHost),
+			new ConfigCheck("connection-limits-mismatch", Severity.OUTAGE, Impact.WEAK_DEFAULT, Remedy.HAPROXY,
 					"https://www.postgresql.org/docs/17/runtime-config-connection.html", PgBouncerChecks::limits),
-			new ConfigCheck("pgbouncer-no-password", Severity.SECURITY, Remedy.PGBOUNCER, MANUAL + "#auth_type",
-					PgBouncerChecks::noPassword),
-			new ConfigCheck("pgbouncer-login-retry", Severity.SLOW_FAILOVER, Remedy.PGBOUNCER,
+			new ConfigCheck("pgbouncer-no-password", Severity.SECURITY, Impact.NOW, Remedy.PGBOUNCER,
+					MANUAL + "#auth_type", PgBouncerChecks::noPassword),
+			new ConfigCheck("pgbouncer-login-retry", Severity.SLOW_FAILOVER, Impact.WEAK_DEFAULT, Remedy.PGBOUNCER,
 					MANUAL + "#server_login_retry", PgBouncerChecks::loginRetry));
 
 	private PgBouncerChecks() {
@@ -46,6 +47,7 @@ final class PgBouncerChecks {
 			.filter((address) -> address.isKnown() && !address.isLoopback())
 			.map(Address::host)
 			.collect(Collectors.toSet());
+		verdict.follow("<database> = host=127.0.0.1");
 		boolean callbacks = setup.patroni().stream().anyMatch((file) -> setup.postgresql(file, "callbacks").isSet());
 		for (PgBouncerFile file : verdict.given(setup.pgbouncer(), Need.PGBOUNCER)) {
 			verdict.given(!file.fragment(), Need.PGBOUNCER);
@@ -55,7 +57,7 @@ final class PgBouncerChecks {
 			file.databases().forEach((name, database) -> {
 				Entry host = database.at("host");
 				List<Address> hosts = host.addresses();
-				if (name.matches("(?i).*(read|replica|standby|_ro)(?!.?write).*") || host.text().startsWith("/")
+				if (PgBouncerFile.isForReads(name) || host.text().startsWith("/")
 						|| hosts.stream().allMatch(Address::isLoopback) || !verdict
 							.given(!members.isEmpty() && hosts.stream().allMatch(Address::isKnown), Need.ADDRESSES)) {
 					return;

@@ -4,10 +4,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.HbaLine;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Shared;
@@ -30,13 +32,13 @@ final class PlacementChecks {
 			"0", "no", "0", "hot_standby", "replica");
 
 	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("yaml-invalid", Severity.OUTAGE, Remedy.IN_PLACE, ConfigCheck.PATRONI + "patroni/config.py",
-					PlacementChecks::invalid),
-			new ConfigCheck("setting-misplaced", Severity.HYGIENE, Remedy.IN_PLACE,
+			new ConfigCheck("yaml-invalid", Severity.OUTAGE, Impact.DOUBT, Remedy.IN_PLACE,
+					ConfigCheck.PATRONI + "patroni/config.py", PlacementChecks::invalid),
+			new ConfigCheck("setting-misplaced", Severity.HYGIENE, Impact.WEAK_DEFAULT, Remedy.IN_PLACE,
 					ConfigCheck.PATRONI + "docs/patroni_configuration.rst", PlacementChecks::misplaced),
-			new ConfigCheck("setting-ignored-locally", Severity.HYGIENE, Remedy.SHARED,
+			new ConfigCheck("setting-ignored-locally", Severity.HYGIENE, Impact.WEAK_DEFAULT, Remedy.SHARED,
 					ConfigCheck.PATRONI + "docs/patroni_configuration.rst", PlacementChecks::ignoredLocally),
-			new ConfigCheck("bootstrap-differs-from-live", Severity.HYGIENE, Remedy.SHARED,
+			new ConfigCheck("bootstrap-differs-from-live", Severity.HYGIENE, Impact.WEAK_DEFAULT, Remedy.SHARED,
 					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", PlacementChecks::differsFromLive));
 
 	private PlacementChecks() {
@@ -55,25 +57,29 @@ final class PlacementChecks {
 	private static void misplaced(Setup setup, Verdict verdict) {
 		verdict.given(!setup.patroni().isEmpty() || setup.shared().live(), Need.PATRONI);
 		if (setup.shared().live()) {
-			misplacedInShared(setup.shared().root(), verdict);
+			misplacedInShared(setup.shared().root(), inEffect(setup, setup.filesOrNone().get(0)), verdict);
 		}
 		for (PatroniFile file : setup.patroni()) {
 			Entry rules = file.at("pg_hba").or(file.at("bootstrap/dcs/pg_hba"));
 			if (rules.isSet() && file.isWhole() && !HbaLine.source(setup, file).isSet()) {
-				verdict.found(Severity.OUTAGE, rules.line().keyOnly(), Level.POSTGRESQL.write("pg_hba: …"));
+				Absence.AVAILABILITY.report(verdict, rules.line().keyOnly(), Level.POSTGRESQL.write("pg_hba: …"));
 			}
-			misplacedInShared(file.at("bootstrap/dcs"), verdict);
-			misplacedIn(file.root(), Level.TOP, verdict);
-			misplacedIn(file.at("bootstrap"), Level.BOOTSTRAP, verdict);
-			misplacedIn(file.at("tags"), Level.TAGS, verdict);
-			misplacedInPostgresql(file.root(), verdict);
+			BiPredicate<String, Entry> works = inEffect(setup, file);
+			misplacedInShared(file.at("bootstrap/dcs"), works, verdict);
+			misplacedIn(file.root(), Level.TOP, works, verdict);
+			misplacedIn(file.at("bootstrap"), Level.BOOTSTRAP, works, verdict);
+			misplacedIn(file.at("tags"), Level.TAGS, works, verdict);
+			misplacedIn(file.at("restapi"), Level.RESTAPI, works, verdict);
+			misplacedIn(file.at("watchdog"), Level.WATCHDOG, works, verdict);
+			misplacedInPostgresql(file.root(), works, verdict);
 			file.at("postgresql/authentication")
 				.map()
 				.values()
 				.forEach((login) -> login.map()
 					.forEach((key, entry) -> Stream.of("username", "password")
 						.filter((meant) -> !meant.equals(key) && Nearest.distance(key, meant) <= 2)
-						.forEach((meant) -> verdict.found(entry.line().keyOnly(), meant + ": …"))));
+						.forEach((meant) -> Absence.AVAILABILITY.report(verdict, entry.line().keyOnly(),
+								meant + ": …"))));
 			// Shifted indentation can move the parameters into the login before them.
 			file.at("postgresql/authentication")
 				.map()
@@ -81,21 +87,37 @@ final class PlacementChecks {
 				.stream()
 				.map((login) -> login.at("parameters"))
 				.filter(Entry::isPresent)
-				.forEach((entry) -> verdict.found(entry.line().keyOnly(), Level.POSTGRESQL.write("parameters:")));
+				.forEach((entry) -> Absence.of("parameters", entry)
+					.report(verdict, entry.line().keyOnly(), Level.POSTGRESQL.write("parameters:")));
 		}
 	}
 
-	private static void misplacedInShared(Entry root, Verdict verdict) {
-		misplacedIn(root, Level.SHARED, verdict);
-		misplacedInPostgresql(root, verdict);
+	/** Tests whether the wanted value also is at the right level, or is the default. */
+	private static BiPredicate<String, Entry> inEffect(Setup setup, PatroniFile file) {
+		return (key, wanted) -> switch (Level.of(key).orElse(Level.WATCHDOG)) {
+			case SHARED -> !differs(key, wanted, setup.shared().at(key));
+			case POSTGRESQL -> key.equals("pg_hba") ? HbaLine.source(setup, file).isSet()
+					: !key.equals("parameters") && !differs("postgresql/" + key, wanted,
+							key.matches("listen|connect_address|authentication|data_dir") ? file.at("postgresql/" + key)
+									: setup.managed(file, key));
+			case PARAMETERS -> !differs(PARAMETERS + key, wanted, setup.postgresql(file, "parameters/" + key));
+			case TOP -> file.at(key).isSet();
+			case TAGS -> file.at("tags/" + key).isSet();
+			default -> false;
+		};
 	}
 
-	private static void misplacedInPostgresql(Entry root, Verdict verdict) {
-		misplacedIn(root.at("postgresql"), Level.POSTGRESQL, verdict);
-		misplacedIn(root.at("postgresql/parameters"), Level.PARAMETERS, verdict);
+	private static void misplacedInShared(Entry root, BiPredicate<String, Entry> works, Verdict verdict) {
+		misplacedIn(root, Level.SHARED, works, verdict);
+		misplacedInPostgresql(root, works, verdict);
 	}
 
-	private static void misplacedIn(Entry section, Level level, Verdict verdict) {
+	private static void misplacedInPostgresql(Entry root, BiPredicate<String, Entry> works, Verdict verdict) {
+		misplacedIn(root.at("postgresql"), Level.POSTGRESQL, works, verdict);
+		misplacedIn(root.at("postgresql/parameters"), Level.PARAMETERS, works, verdict);
+	}
+
+	private static void misplacedIn(Entry section, Level level, BiPredicate<String, Entry> works, Verdict verdict) {
 		section.map().forEach((key, entry) -> {
 			Optional<Level> right = Level.of(key);
 			// Maps can be methods for creating a replica, and tags can be the user's own.
@@ -107,14 +129,15 @@ final class PlacementChecks {
 					|| key.equals("name")) {
 				return;
 			}
-			Severity severity = (key.equals("synchronous_mode") && !entry.isOff()) ? Severity.DATA_LOSS
-					: Severity.HYGIENE;
-			right.ifPresentOrElse(
-					(other) -> verdict.found(severity, plain(entry), other.write(key + ": " + value(entry))),
-					() -> level.meant(key)
-						.ifPresent((meant) -> verdict.found(
-								meant.equals("synchronous_mode") ? Severity.DATA_LOSS : Severity.HYGIENE,
-								entry.line().keyOnly(), level.write(meant + ": …"))));
+			String meant = right.isPresent() ? key : level.meant(key).orElse("");
+			if (!meant.isEmpty()) {
+				String corrected = meant.equals("users")
+						? "# Patroni 4 creates no users. Create them in a script:\nbootstrap:\n  post_bootstrap: <script>"
+						: right.orElse(level).write(meant + ": " + (right.isPresent() ? value(entry) : "…"));
+
+				(works.test(meant, entry) ? Absence.LITTLE : Absence.of(meant, entry)).report(verdict,
+						right.isPresent() ? plain(entry) : entry.line().keyOnly(), corrected);
+			}
 		});
 	}
 
@@ -137,8 +160,8 @@ final class PlacementChecks {
 				.distinct()
 				.sorted()
 				.filter((path) -> file.at(path).isSet() && differs(path, file.at(path), setup.shared().at(path)))
-				.forEach((path) -> verdict.found(severity(path, file.at(path)), plain(file.at(path)),
-						command(path, file.at(path))));
+				.forEach((path) -> Absence.of(path, file.at(path))
+					.report(verdict, plain(file.at(path)), command(path, file.at(path))));
 		}
 	}
 
@@ -159,15 +182,15 @@ final class PlacementChecks {
 					boolean known = live.at(path).isSet() || (live.whole() && DEFAULTS.containsKey(path));
 					if (known && !entry.text().isEmpty() && key.matches("[a-z_.]{1,60}")
 							&& differs(path, entry, live.at(path))) {
-						verdict.found(severity(path, entry), plain(entry), command(path, entry));
+						// A value that was changed on purpose costs nothing, but one that
+						// never arrived does.
+						((live.at(path).isSet() && !path.equals("synchronous_mode")) ? Absence.LITTLE
+								: Absence.of(path, entry))
+							.report(verdict, plain(entry), command(path, entry));
 					}
 				});
 			}
 		}
-	}
-
-	private static Severity severity(String path, Entry wanted) {
-		return (path.equals("synchronous_mode") && !wanted.isOff()) ? Severity.DATA_LOSS : Severity.HYGIENE;
 	}
 
 	private static String command(String path, Entry entry) {

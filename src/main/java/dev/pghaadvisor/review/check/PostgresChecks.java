@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.edit.PatroniEdits;
@@ -21,13 +22,13 @@ final class PostgresChecks {
 	private static final int MOST_MEGABYTES = 1024;
 
 	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("durability-off", Severity.DATA_LOSS, Remedy.IN_PLACE, MANUAL + "non-durability.html",
-					PostgresChecks::durability),
-			new ConfigCheck("replica-stops-replay", Severity.DATA_LOSS, Remedy.IN_PLACE,
+			new ConfigCheck("durability-off", Severity.DATA_LOSS, Impact.NOW, Remedy.IN_PLACE,
+					MANUAL + "non-durability.html", PostgresChecks::durability),
+			new ConfigCheck("replica-stops-replay", Severity.DATA_LOSS, Impact.DOUBT, Remedy.IN_PLACE,
 					MANUAL + "runtime-config-wal.html", PostgresChecks::replay),
-			new ConfigCheck("slot-abandoned", Severity.OUTAGE, Remedy.COMMAND,
+			new ConfigCheck("slot-abandoned", Severity.OUTAGE, Impact.NOW, Remedy.COMMAND,
 					MANUAL + "view-pg-replication-slots.html", PostgresChecks::abandoned),
-			new ConfigCheck("slot-wal-unlimited", Severity.OUTAGE, Remedy.SHARED,
+			new ConfigCheck("slot-wal-unlimited", Severity.OUTAGE, Impact.WEAK_DEFAULT, Remedy.SHARED,
 					MANUAL + "runtime-config-replication.html", PostgresChecks::slots));
 
 	private PostgresChecks() {

@@ -6,7 +6,7 @@ import dev.pghaadvisor.text.Message;
 /** How a correction reaches a running cluster. */
 public enum Remedy implements Named {
 
-	SHARED, LOCAL, IN_PLACE, ACCESS_RULES, COMMAND, ETCD, HAPROXY, KEEPALIVED, PGBOUNCER, RESTART;
+	SHARED, LOCAL, IN_PLACE, ACCESS_RULES, COMMAND, ETCD, HAPROXY, KEEPALIVED, PGBOUNCER, RESTART, UNIT;
 
 	public Message how() {
 		return Message.of("apply." + id());

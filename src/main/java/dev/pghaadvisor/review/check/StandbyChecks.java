@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 
 import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Shared;
@@ -14,8 +15,10 @@ final class StandbyChecks {
 	private static final String MANUAL = ConfigCheck.PATRONI + "docs/standby_cluster.rst";
 
 	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("standby-slot-missing", Severity.OUTAGE, Remedy.SHARED, MANUAL, StandbyChecks::slot),
-			new ConfigCheck("standby-source-unsafe", Severity.OUTAGE, Remedy.SHARED, MANUAL, StandbyChecks::source));
+			new ConfigCheck("standby-slot-missing", Severity.OUTAGE, Impact.REPAIR, Remedy.SHARED, MANUAL,
+					StandbyChecks::slot),
+			new ConfigCheck("standby-source-unsafe", Severity.OUTAGE, Impact.INTENT, Remedy.SHARED, MANUAL,
+					StandbyChecks::source));
 
 	private StandbyChecks() {
 	}

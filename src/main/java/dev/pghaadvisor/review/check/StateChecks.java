@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.review.config.MemberList;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Shared;
@@ -15,11 +16,11 @@ import dev.pghaadvisor.review.paste.Line;
 final class StateChecks {
 
 	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("cluster-paused", Severity.OUTAGE, Remedy.COMMAND, ConfigCheck.PATRONI + "docs/pause.rst",
-					StateChecks::paused),
-			new ConfigCheck("no-failover-candidate", Severity.OUTAGE, Remedy.COMMAND,
+			new ConfigCheck("cluster-paused", Severity.OUTAGE, Impact.NO_FAILOVER, Remedy.COMMAND,
+					ConfigCheck.PATRONI + "docs/pause.rst", StateChecks::paused),
+			new ConfigCheck("no-failover-candidate", Severity.OUTAGE, Impact.NO_WRITES, Remedy.COMMAND,
 					ConfigCheck.PATRONI + "patroni/ha.py", StateChecks::candidates),
-			new ConfigCheck("member-unhealthy", Severity.OUTAGE, Remedy.COMMAND,
+			new ConfigCheck("member-unhealthy", Severity.OUTAGE, Impact.NOW, Remedy.COMMAND,
 					ConfigCheck.PATRONI + "docs/patronictl.rst", StateChecks::health));
 
 	private StateChecks() {

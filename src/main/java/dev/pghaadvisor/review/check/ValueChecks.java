@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.EtcdFile;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
 
@@ -23,8 +24,8 @@ final class ValueChecks {
 	/** etcd's limit for the election timeout, in milliseconds. */
 	private static final int LONGEST_ELECTION = 50_000;
 
-	static final List<ConfigCheck> ALL = List.of(new ConfigCheck("config-rejected", Severity.OUTAGE, Remedy.RESTART,
-			ConfigCheck.PATRONI + "docs/patroni_configuration.rst", ValueChecks::rejected));
+	static final List<ConfigCheck> ALL = List.of(new ConfigCheck("config-rejected", Severity.OUTAGE, Impact.DOUBT,
+			Remedy.RESTART, ConfigCheck.PATRONI + "docs/patroni_configuration.rst", ValueChecks::rejected));
 
 	private ValueChecks() {
 	}
@@ -40,6 +41,12 @@ final class ValueChecks {
 			.flatMap((file) -> file.dangling().stream())
 			.forEach((line) -> verdict.found(line,
 					"# Add the section that this line names, then run:\nhaproxy -c -f <file>"));
+		setup.companions()
+			.unfinished()
+			.stream()
+			.filter((line) -> !setup.versions().isBefore("haproxy", 2, 3))
+			.forEach((line) -> verdict.found(line,
+					"# HAProxy refuses a file without a final line break:\necho >><file>"));
 		setup.etcd().forEach((file) -> etcd(file, verdict));
 		setup.patroni()
 			.stream()

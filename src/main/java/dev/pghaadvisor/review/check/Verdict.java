@@ -6,13 +6,20 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.edit.Change;
 import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.review.paste.Upload;
+import dev.pghaadvisor.review.path.Link;
+import dev.pghaadvisor.review.path.Link.Lane;
+import dev.pghaadvisor.review.path.Link.State;
+import dev.pghaadvisor.review.path.Wiring;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -20,9 +27,15 @@ import dev.pghaadvisor.text.Message;
  */
 public final class Verdict {
 
+	/** The worst findings come first. */
+	public static final Comparator<Verdict> ORDER = Comparator.comparing(Verdict::impact)
+		.thenComparing(Verdict::severity);
+
 	private static final int MOST_PLACES = 20;
 
 	private final ConfigCheck check;
+
+	private final Wiring wiring;
 
 	private final Map<String, Place> places = new LinkedHashMap<>();
 
@@ -41,12 +54,17 @@ public final class Verdict {
 	 *
 	 * @param text the line as it may be shown
 	 * @param corrected the lines to write instead, or the command to run
+	 * @param why how a link's two ends disagree, or {@link Message#NONE} for other
+	 * findings
+	 * @param against the line at the link's other end, if there is one
 	 */
-	public record Place(Severity severity, String file, int line, String text, String corrected) {
+	public record Place(Severity severity, Impact impact, String file, int line, String text, String corrected,
+			Message why, List<Quote> against) {
 	}
 
-	Verdict(ConfigCheck check) {
+	Verdict(ConfigCheck check, Wiring wiring) {
 		this.check = check;
+		this.wiring = wiring;
 	}
 
 	void found(Line line, String corrected) {
@@ -54,15 +72,51 @@ public final class Verdict {
 	}
 
 	void found(Severity severity, Line line, String corrected) {
+		boolean lowered = severity == Severity.HYGIENE && this.check.severity() != severity;
+		found(severity, lowered ? Impact.WEAK_DEFAULT : this.check.impact(), line, corrected);
+	}
+
+	void found(Severity severity, Impact impact, Line line, String corrected) {
+		add(line, new Place(severity, impact, line.file(), line.number(), line.shown(), corrected, Message.NONE,
+				List.of()));
+	}
+
+	private void add(Line line, Place place) {
 		if (this.places.size() < MOST_PLACES) {
-			this.places.putIfAbsent(line.toString(),
-					new Place(severity, line.file(), line.number(), line.shown(), corrected));
+			this.places.putIfAbsent(line.toString(), place);
 		}
+	}
+
+	/**
+	 * Reports the faults of this check's links, and notes what the other links lack.
+	 * @return the faulty links
+	 */
+	List<Link> follow(String corrected) {
+		List<Link> links = this.wiring.of(this.check.id());
+		links.stream().filter((link) -> !link.isFaulty()).forEach((link) -> link.need().ifPresent(this::needs));
+		List<Link> faults = links.stream()
+			.filter((link) -> link.isFaulty() && !link.lines().isEmpty())
+			.sorted(Comparator.comparing(Link::state).reversed())
+			.toList();
+		for (Link link : faults) {
+			Line line = link.lines().get(0);
+			Impact impact = (link.lane() == Lane.READ || link.lane() == Lane.BACKUP) ? Impact.INTENT
+					: (link.state() == State.BROKEN) ? Impact.NO_WRITES : Impact.DOUBT;
+			add(line,
+					new Place((this.check.severity() == Severity.HYGIENE) ? Severity.OUTAGE : this.check.severity(),
+							impact, line.file(), line.number(), line.shown(), corrected, link.reason(),
+							link.lines().stream().skip(1).map(Quote::of).toList()));
+		}
+		return faults;
+	}
+
+	Wiring wiring() {
+		return this.wiring;
 	}
 
 	/** Combines one check's verdicts on several clusters. */
 	public static Verdict merged(List<Verdict> verdicts) {
-		Verdict all = new Verdict(verdicts.get(0).check);
+		Verdict all = new Verdict(verdicts.get(0).check, verdicts.get(0).wiring);
 		all.applies = verdicts.stream().anyMatch(Verdict::applies);
 		for (Verdict one : verdicts) {
 			one.places.forEach(all.places::putIfAbsent);
@@ -98,8 +152,19 @@ public final class Verdict {
 		this.exposed |= open;
 	}
 
-	boolean isExposed() {
-		return this.exposed;
+	public Impact impact() {
+		return Stream
+			.concat(this.places.values().stream().map(Place::impact),
+					Stream.of(this.exposed ? Impact.EXPOSED : Impact.WEAK_DEFAULT))
+			.min(Comparator.naturalOrder())
+			.orElseThrow();
+	}
+
+	/** The first finding with this impact, apart from links, which the model judges. */
+	public Optional<Place> causing(Impact impact) {
+		return places().stream()
+			.filter((place) -> place.impact() == impact && place.why().equals(Message.NONE))
+			.findFirst();
 	}
 
 	public Change change() {
@@ -147,6 +212,11 @@ public final class Verdict {
 		return places().stream()
 			.filter((place) -> !place.corrected().isEmpty())
 			.collect(Collectors.groupingBy(Place::corrected, LinkedHashMap::new, Collectors.toList()));
+	}
+
+	/** How the links' ends disagree, each way once. */
+	public List<Message> reasons() {
+		return places().stream().map(Place::why).filter((why) -> !why.equals(Message.NONE)).distinct().toList();
 	}
 
 	public Severity severity() {

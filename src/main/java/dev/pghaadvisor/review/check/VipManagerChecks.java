@@ -7,6 +7,7 @@ import java.util.Set;
 
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.RestPath;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.VipManager;
@@ -17,7 +18,7 @@ import dev.pghaadvisor.review.edit.Edit;
 final class VipManagerChecks {
 
 	static final List<ConfigCheck> ALL = List
-		.of(new ConfigCheck("vip-manager-mismatch", Severity.OUTAGE, Remedy.RESTART,
+		.of(new ConfigCheck("vip-manager-mismatch", Severity.OUTAGE, Impact.NO_WRITES, Remedy.RESTART,
 				"https://github.com/cybertec-postgresql/vip-manager#configuration", VipManagerChecks::mismatch));
 
 	private VipManagerChecks() {

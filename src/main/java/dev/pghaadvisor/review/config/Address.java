@@ -73,4 +73,28 @@ public record Address(String host, String port) {
 			.reduce(0, (all, one) -> all * 256 + one);
 	}
 
+	/** Returns whether the port is a number. */
+	public boolean hasPort() {
+		return this.port.matches("\\d{1,5}");
+	}
+
+	public Address orPort(String usual) {
+		return this.port.isEmpty() ? new Address(this.host, usual) : this;
+	}
+
+	/** The address, or the name without its domain. */
+	public String shortHost() {
+		return isLoopback() ? "localhost" : isIp() ? this.host : this.host.split("[.]", 2)[0];
+	}
+
+	/** Returns whether both are addresses or both are names. */
+	public boolean isComparableTo(Address other) {
+		return isKnown() && other.isKnown() && (isIp() || isLoopback()) == (other.isIp() || other.isLoopback());
+	}
+
+	/** Returns whether the other is a different address in the same /24. */
+	public boolean isNeighbourOf(Address other) {
+		return isIp() && other.isIp() && bits() != other.bits() && bits() >> 8 == other.bits() >> 8;
+	}
+
 }

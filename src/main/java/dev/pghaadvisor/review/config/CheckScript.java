@@ -4,7 +4,9 @@ import java.net.URL;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,6 +23,9 @@ public record CheckScript(Tests tests, Line line, String role) {
 
 	private static final Pattern URL = Pattern
 		.compile(":(?:\\d{2,5}|\\$\\{?\\w{1,40}\\}?)(/[\\w-]{0,40})?(?![\\w.:/-])");
+
+	private static final Pattern TARGET = Pattern
+		.compile("(?<![\\w.$}{)-])([\\w.-]{1,100}+:\\d{2,5}+)(/[\\w-]{0,40}+)?(?![\\w.:/$-])");
 
 	private static final Pattern FAILS_ON_STATUS = Pattern.compile("\\s-[a-zA-Z]{0,9}f|--fail|\\bwget\\b");
 
@@ -47,7 +52,12 @@ public record CheckScript(Tests tests, Line line, String role) {
 
 	public enum Tests {
 
-		LEADER, REPLICA, ROLE_IN_JSON, ANY_MEMBER, PROXY, NOTHING, UNKNOWN
+		LEADER, REPLICA, ROLE_IN_JSON, ANY_MEMBER, PROXY, NOTHING, UNKNOWN,
+
+		/**
+		 * Any HTTP status passes. {@link #beside} decides whether that tests anything.
+		 */
+		ANSWER
 
 	}
 
@@ -87,7 +97,7 @@ public record CheckScript(Tests tests, Line line, String role) {
 			return new CheckScript(Tests.NOTHING, request, "");
 		}
 		if (!status) {
-			return new CheckScript(TESTS_RESULT.matcher(text).find() ? Tests.UNKNOWN : Tests.NOTHING, request, "");
+			return new CheckScript(TESTS_RESULT.matcher(text).find() ? Tests.UNKNOWN : Tests.ANSWER, request, "");
 		}
 		Tests tests = paths.contains(RestPath.REPLICA) || text.contains("/read-only") ? Tests.REPLICA
 				: paths.contains(RestPath.LEADER) ? Tests.LEADER
@@ -96,9 +106,39 @@ public record CheckScript(Tests tests, Line line, String role) {
 		return new CheckScript(tests, request, "");
 	}
 
-	/** Returns whether the request goes to this port on the loopback address. */
-	public boolean asksLoopback(String port) {
-		return this.line.text().contains("localhost:" + port) || this.line.text().contains("127.0.0.1:" + port);
+	/** A request to HAProxy fails when HAProxy is down, whatever status it accepts. */
+	CheckScript beside(List<HaproxyFile> proxies) {
+		String port = address().port();
+		boolean proxy = this.tests != Tests.NOTHING && !port.isEmpty() && !port.equals("8008")
+				&& proxies.stream().anyMatch((file) -> file.binds(port));
+		Tests unanswered = (port.isEmpty() || port.equals("8008") || path() != RestPath.NOBODY) ? Tests.NOTHING
+				: Tests.UNKNOWN;
+		return new CheckScript(proxy ? Tests.PROXY : (this.tests == Tests.ANSWER) ? unanswered : this.tests, this.line,
+				this.role);
+	}
+
+	private Optional<MatchResult> url() {
+		return TARGET.matcher(this.line.text())
+			.results()
+			.filter((url) -> this.line.text().matches(".*\\b(curl|wget)\\b.*"))
+			.findFirst();
+	}
+
+	/** Where the request goes. It has no port if variables hide it. */
+	public Address address() {
+		return Address.of(url().map((url) -> url.group(1)).orElse(""));
+	}
+
+	public RestPath path() {
+		return RestPath.of("GET", url().map((url) -> url.group(2)).orElse(""));
+	}
+
+	public boolean usesTls() {
+		return this.line.text().contains("https://");
+	}
+
+	public boolean hasCertificate() {
+		return this.line.text().matches(".*\\s(--cert|-E|-K|--config|[$]).*");
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,20 +20,29 @@ record ClusterFiles(List<PatroniFile> patroni, List<Part> parts) {
 
 	private static final Pattern POSTGRESQL = Pattern.compile("(?i)(?:postgresql|pgsql)[/\\\\-](9|1\\d|2\\d)\\b");
 
-	Setup setup(Versions stated, Set<Topic> unread, List<Line> oddSpaces, Collection<DcsSetting> changed) {
+	ClusterFiles {
+		List<PatroniFile> all = patroni;
+		patroni = all.stream()
+			.map((file) -> all.stream().anyMatch(file::isExcerptOf) ? new PatroniFile(file.root(), true) : file)
+			.toList();
+	}
+
+	Setup setup(Versions stated, Set<Topic> unread, List<Line> oddSpaces, List<Line> unfinished,
+			Collection<DcsSetting> changed) {
 		List<VrrpInstance> vrrp = new ArrayList<>();
 		List<Passage> keepalived = passages(Passage.Kind.KEEPALIVED);
 		List<Part> scripts = Part.holding(this.parts, CheckScript.class);
 		for (int file = 0; file < keepalived.size(); file++) {
 			Passage config = keepalived.get(file);
-			vrrp.addAll(VrrpInstance.parse(config, file, (command) -> scriptFor(scripts, command, config)));
+			vrrp.addAll(VrrpInstance.parse(config, file, (command) -> scriptFor(scripts, command, config),
+					all(HaproxyFile.class)));
 		}
 		Set<String> variables = all(Service.class).stream()
 			.flatMap((service) -> service.variables().keySet().stream())
 			.filter((name) -> name.startsWith("PATRONI_"))
 			.collect(Collectors.toSet());
 		Companions companions = new Companions(all(Companions.HbaFile.class), all(IniFile.class), all(VipManager.class),
-				unread, oddSpaces);
+				unread, oddSpaces, unfinished);
 		return new Setup(this.patroni, shared(changed), last(all(MemberList.class)), all(EtcdFile.class), voters(),
 				all(HaproxyFile.class), vrrp, all(CheckScript.class), all(PgBouncerFile.class), variables,
 				all(Line.class), versions(stated, companions), companions, List.of());
@@ -51,15 +61,18 @@ record ClusterFiles(List<PatroniFile> patroni, List<Part> parts) {
 	}
 
 	private Shared shared(Collection<DcsSetting> changed) {
-		Shared shared = last(all(Shared.class))
-			.or(() -> this.patroni.stream()
-				.filter((file) -> file.at("bootstrap/dcs").isSet())
-				.min(Comparator.comparing(PatroniFile::fragment))
-				.map((file) -> new Shared(file.at("bootstrap/dcs"), false,
-						!file.fragment()
-								&& (file.root().map().size() > 1 || file.at("bootstrap/dcs/postgresql").isSet()))))
-			.orElse(Shared.UNKNOWN);
-		Entry root = shared.root();
+		Optional<Shared> first = this.patroni.stream()
+			.filter((file) -> file.at("bootstrap/dcs").isSet())
+			.min(Comparator.comparing(PatroniFile::fragment).thenComparing((file) -> !file.isWhole()))
+			.map((file) -> new Shared(file.at("bootstrap/dcs"), false,
+					!file.fragment() && (file.root().map().size() > 1 || file.at("bootstrap/dcs/postgresql").isSet())));
+		// The DCS keeps the timers that it started with, so settings without them are an
+		// excerpt.
+		List<Shared> shown = all(Shared.class);
+		boolean timed = Stream.concat(first.stream(), shown.stream()).anyMatch(Shared::hasTimers);
+		Predicate<Shared> excerpt = (one) -> timed && !one.hasTimers();
+		Shared shared = last(shown.stream().filter(excerpt.negate()).toList()).or(() -> first).orElse(Shared.UNKNOWN);
+		Entry root = shown.stream().filter(excerpt).map(Shared::root).reduce(shared.root(), Entry::overlaid);
 		for (DcsSetting setting : changed) {
 			if (!setting.inFile() && setting.cluster().file().equals(root.line().file()) && (setting.scope().isEmpty()
 					|| this.patroni.stream().anyMatch((file) -> file.at("scope").text().equals(setting.scope())))) {

@@ -142,7 +142,7 @@ final class Clusters {
 				return named.isEmpty() ? nearest : named.contains(group);
 			}).toList();
 			return own.stream().allMatch((proxy) -> proxy.servers().isEmpty()) ? Optional.empty() : Optional
-				.of(new Part(part.passage(), new HaproxyFile(file.global(), own, file.dangling(), file.fragment())));
+				.of(new Part(part.passage(), HaproxyFile.of(file.global(), own, file.dangling(), file.fragment())));
 		}
 		return Optional.of(part).filter((one) -> !isAmbiguous(one) && owners(one.value(), first).contains(group));
 	}

@@ -15,9 +15,10 @@ import dev.pghaadvisor.review.paste.Passage;
  * @param hba each pg_hba.conf
  * @param unread the topics of the files that couldn't be read
  * @param oddSpaces lines with no-break spaces, which the programs take for letters
+ * @param unfinished the last line of each haproxy.cfg that has no final line break
  */
 public record Companions(List<HbaFile> hba, List<IniFile> ini, List<VipManager> vipManagers, Set<Topic> unread,
-		List<Line> oddSpaces) {
+		List<Line> oddSpaces, List<Line> unfinished) {
 
 	/** A pg_hba.conf, in the form of Patroni's list. */
 	public record HbaFile(Entry rules, boolean fragment) {
@@ -26,10 +27,23 @@ public record Companions(List<HbaFile> hba, List<IniFile> ini, List<VipManager> 
 			return new HbaFile(
 					new Entry(passage.first(), "", false, Map.of(),
 							passage.code().stream().map((line) -> Entry.of(line, line.text())).toList()),
-					passage.fragment()
+					passage.fragment() || isSnippet(passage)
 							|| passage.code().stream().anyMatch((line) -> line.text().startsWith("include")));
 		}
 
+		/** A whole file has rules for the host itself. */
+		private static boolean isSnippet(Passage passage) {
+			return !passage.first().file().contains("hba") && !passage.hint().matches(".*\\bcat [^>]*")
+					&& passage.code()
+						.stream()
+						.noneMatch(
+								(line) -> line.text().strip().startsWith("local") || line.text().contains("127.0.0.1"));
+		}
+
+	}
+
+	boolean isExcerpt(Entry rules) {
+		return this.hba.stream().anyMatch((file) -> file.fragment() && file.rules().line().equals(rules.line()));
 	}
 
 	public List<IniFile> of(Passage.Kind kind) {

@@ -83,6 +83,22 @@ public record Entry(Line line, String text, boolean quoted, Map<String, Entry> m
 		return NUMBER.matcher(word()).matches() ? Long.parseLong(word()) : otherwise;
 	}
 
+	/** Returns whether both have a value, neither is hidden, and they differ. */
+	public boolean contradicts(Entry other) {
+		return !this.text.equals(other.text)
+				&& Stream.of(this.text, other.text).noneMatch((one) -> one.isEmpty() || one.matches("(?s)[<$*{%].*"));
+	}
+
+	/** A copy with the other's values on top, at every level. */
+	Entry overlaid(Entry other) {
+		if (this.map.isEmpty() || other.map.isEmpty()) {
+			return other;
+		}
+		Map<String, Entry> copy = new LinkedHashMap<>(this.map);
+		other.map.forEach((key, value) -> copy.merge(key, value, Entry::overlaid));
+		return of(this.line, copy);
+	}
+
 	/** Reads a list or a comma-separated string. */
 	public List<Address> addresses() {
 		return Stream.concat(Stream.of(this), this.list.stream())

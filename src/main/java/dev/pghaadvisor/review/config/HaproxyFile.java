@@ -10,17 +10,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.review.paste.Passage;
+import dev.pghaadvisor.review.paste.Upload;
 
 /**
  * An haproxy.cfg.
  *
  * @param dangling the lines that name a section which the file lacks
+ * @param databases the proxies whose servers are PostgreSQL or PgBouncer
  */
-public record HaproxyFile(Proxy global, List<Proxy> proxies, List<Line> dangling, boolean fragment) {
+public record HaproxyFile(Proxy global, List<Proxy> proxies, List<Line> dangling, boolean fragment,
+		List<Proxy> databases, List<Proxy> writes) {
 
 	private static final Set<String> PROXIES = Set.of("frontend", "backend", "listen");
 
@@ -33,6 +37,11 @@ public record HaproxyFile(Proxy global, List<Proxy> proxies, List<Line> dangling
 
 	private static final Pattern READS = Pattern
 		.compile("(?i)read(?![_-]?write)|replica|standby|slave|(?<![a-z])ro(?![a-z])");
+
+	static HaproxyFile of(Proxy global, List<Proxy> proxies, List<Line> dangling, boolean fragment) {
+		List<Proxy> databases = proxies.stream().filter(HaproxyFile::isDatabase).toList();
+		return new HaproxyFile(global, proxies, dangling, fragment, databases, writes(databases));
+	}
 
 	static HaproxyFile parse(Passage passage) {
 		Proxy global = new Proxy(Directive.ABSENT, null);
@@ -87,12 +96,7 @@ public record HaproxyFile(Proxy global, List<Proxy> proxies, List<Line> dangling
 					.filter((named) -> named.isPresent() && !resolvers.contains(named.last())))
 			.map(Directive::line)
 			.toList();
-		return new HaproxyFile(global, proxies, dangling, passage.fragment());
-	}
-
-	/** The proxies whose servers are PostgreSQL or PgBouncer. */
-	public List<Proxy> databases() {
-		return this.proxies.stream().filter(HaproxyFile::isDatabase).toList();
+		return of(global, proxies, dangling, passage.fragment());
 	}
 
 	private static boolean isDatabase(Proxy proxy) {
@@ -103,19 +107,52 @@ public record HaproxyFile(Proxy global, List<Proxy> proxies, List<Line> dangling
 		}
 		return proxy.servers()
 			.stream()
-			.anyMatch((server) -> !server.address().port().equals("8008")
-					&& (named || server.hasDatabasePort() || proxy.checkPort(server).equals("8008")));
+			.anyMatch((server) -> !server.address().port().equals("8008") && (named || server.hasDatabasePort()
+					|| proxy.checkPort(server).equals("8008") || asksForARole(proxy, server)));
+	}
+
+	/**
+	 * On unusual ports, only the check gives a database away. Galera has such a check
+	 * too.
+	 */
+	private static boolean asksForARole(Proxy proxy, Proxy.Server server) {
+		return proxy.checksHttp()
+				&& (proxy.path() == RestPath.LEADER || proxy.path() == RestPath.REPLICA
+						|| WRITES.matcher(proxy.name()).find())
+				&& !proxy.checkPort(server).equals(server.address().port())
+				&& !server.address().port().matches("|3306|6379|2379|6?443|80");
 	}
 
 	/** The proxies that check for a leader, are named for writes, or are the only one. */
-	public List<Proxy> writes() {
-		List<Proxy> all = databases();
+	private static List<Proxy> writes(List<Proxy> all) {
 		return all.stream().filter((proxy) -> {
 			if (proxy.checksHttp() && (proxy.path() == RestPath.LEADER || proxy.path() == RestPath.REPLICA)) {
 				return proxy.path() == RestPath.LEADER;
 			}
 			return !READS.matcher(proxy.name()).find() && (all.size() == 1 || WRITES.matcher(proxy.name()).find());
 		}).toList();
+	}
+
+	/** The proxies for writes, and those whose servers track theirs. */
+	public List<Proxy> toLeader(int most) {
+		Set<String> tracked = this.writes.stream().limit(most).map(Proxy::name).collect(Collectors.toSet());
+		return Stream
+			.concat(this.writes.stream().limit(most),
+					this.proxies.stream().limit(most).filter((proxy) -> tracked.contains(proxy.tracked())))
+			.distinct()
+			.toList();
+	}
+
+	/** The first section's line, which stands for the file. */
+	public Line line() {
+		return this.proxies.isEmpty() ? Line.NONE : this.proxies.get(0).header().line();
+	}
+
+	public boolean binds(String port) {
+		return this.proxies.stream()
+			.limit(Upload.MAX_FILES)
+			.flatMap((proxy) -> proxy.binds().stream().limit(Upload.MAX_FILES))
+			.anyMatch((bind) -> bind.port().equals(port));
 	}
 
 }

@@ -1,7 +1,9 @@
 package dev.pghaadvisor.review.config;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.paste.Line;
 
@@ -23,8 +25,23 @@ public record HbaLine(Line line, String type, List<String> databases, List<Strin
 	 */
 	public static Entry source(Setup setup, PatroniFile file) {
 		Entry sent = setup.companions().rules(file);
-		return setup.managed(file, "parameters/hba_file").isSet() ? sent
-				: setup.managed(file, "pg_hba").or(sent).or(file.at("bootstrap/pg_hba"));
+		Entry first = file.at("bootstrap/pg_hba");
+		// An excerpt adds to the rules of the bootstrap.
+		Entry edited = (first.isSet() && setup.companions().isExcerpt(sent)) ? new Entry(sent.line(), "", false,
+				Map.of(), Stream.concat(first.list().stream(), sent.list().stream()).toList()) : sent.or(first);
+		return setup.managed(file, "parameters/hba_file").isSet() ? sent : setup.managed(file, "pg_hba").or(edited);
+	}
+
+	/** Returns whether a rule that a list lacks really is absent. */
+	public static boolean isWhole(Setup setup, PatroniFile file, Entry rules) {
+		if (rules == setup.shared().at("postgresql/pg_hba")) {
+			return setup.shared().whole();
+		}
+		if (rules == file.at("postgresql/pg_hba")) {
+			return !file.fragment();
+		}
+		return !setup.companions().isExcerpt(rules) && (rules != file.at("bootstrap/pg_hba")
+				|| (!file.fragment() && !setup.companions().unread().contains(Topic.HBA)));
 	}
 
 	private static Optional<HbaLine> parse(Entry entry) {
@@ -49,6 +66,11 @@ public record HbaLine(Line line, String type, List<String> databases, List<Strin
 		return this.method.equals("reject");
 	}
 
+	/** Returns whether this rule covers the whole network of a later one. */
+	public boolean hides(HbaLine later) {
+		return this.prefix <= later.prefix && covers(later.address).orElse(false);
+	}
+
 	/** The database {@code all} doesn't include replication. */
 	public boolean isForReplication(String user) {
 		return this.databases.contains("replication")
@@ -58,6 +80,9 @@ public record HbaLine(Line line, String type, List<String> databases, List<Strin
 
 	/** Returns whether the rule covers an IPv4 address, or empty if a name hides it. */
 	public Optional<Boolean> covers(Address member) {
+		if (member.host().contains(":") && !isLoopback()) {
+			return Optional.empty();
+		}
 		if (this.address.host().contains(":") || (this.isLoopback() && !member.isLoopback())) {
 			return Optional.of(false);
 		}

@@ -26,7 +26,10 @@ public record PatroniFile(Entry root, boolean fragment, Optional<Service> contai
 	}
 
 	public Entry dcsEndpoints() {
-		return etcdEndpoints().or(at("consul/url")).or(at("consul/host")).or(at("zookeeper/hosts"));
+		return etcdEndpoints().or(at("consul/url"))
+			.or(at("consul/host"))
+			.or(at("zookeeper/hosts"))
+			.or(at("raft/partner_addrs"));
 	}
 
 	/** The namespace without its slashes, or empty if it is unknown. */
@@ -54,6 +57,29 @@ public record PatroniFile(Entry root, boolean fragment, Optional<Service> contai
 
 	public boolean usesEtcdProxy() {
 		return etcd().at("proxy").isSet() || etcd().at("use_proxies").isOn();
+	}
+
+	public boolean usesEtcdTls() {
+		return etcd().at("protocol").word().equals("https")
+				|| etcdEndpoints().items().stream().anyMatch((one) -> one.text().contains("https:"));
+	}
+
+	/** The login of a role such as {@code replication}, also in its older form. */
+	public Entry login(String role) {
+		return at("postgresql/authentication/" + role).or(at("postgresql/" + role));
+	}
+
+	/** Returns whether the file says which member it is for. */
+	public boolean namesAMember() {
+		return at("name").isSet() || address().isKnown();
+	}
+
+	/** Tutorials give one file in full, and then only the lines that differ. */
+	boolean isExcerptOf(PatroniFile other) {
+		return this.container.isEmpty() && other.isWhole()
+				&& ((other.at("scope").isSet() && !at("scope").isSet())
+						|| (other.dcsEndpoints().isSet() && !dcsEndpoints().isSet() && otherDcs().isEmpty())
+						|| (other.at("postgresql/data_dir").isSet() && !at("postgresql/data_dir").isSet()));
 	}
 
 	public Address address() {

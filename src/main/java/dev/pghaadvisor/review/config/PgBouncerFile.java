@@ -19,7 +19,7 @@ import dev.pghaadvisor.review.paste.Passage;
 public record PgBouncerFile(Entry settings, Map<String, Entry> databases, boolean fragment) {
 
 	private static final Pattern PARAMETER = Pattern
-		.compile("\\b(host|pool_size|max_db_connections)\\s{0,3}=\\s{0,3}'?([^\\s']*)");
+		.compile("\\b(host|port|pool_size|max_db_connections)\\s{0,3}=\\s{0,3}'?([^\\s']*)");
 
 	static PgBouncerFile parse(Passage passage) {
 		Map<String, Entry> settings = new HashMap<>();
@@ -55,6 +55,11 @@ public record PgBouncerFile(Entry settings, Map<String, Entry> databases, boolea
 		return (service.runs("pgbouncer") && type.isSet()) ? Optional.of(new PgBouncerFile(
 				Entry.of(service.line(), Map.of("auth_type", type, "listen_addr", Entry.of(service.line(), "*"))),
 				Map.of(), true)) : Optional.empty();
+	}
+
+	/** Judges by the database's name. */
+	public static boolean isForReads(String name) {
+		return name.matches("(?i).*(read|replica|standby|_ro)(?!.?write).*");
 	}
 
 	public boolean isWhole() {

@@ -25,7 +25,8 @@ public final class Proxy {
 	private static final Set<String> VALUES = Set.of("port", "inter", "fastinter", "downinter", "fall", "rise",
 			"maxconn", "on-marked-down", "crt", "track", "addr", "resolvers");
 
-	private static final Set<String> FLAGS = Set.of("check", "check-ssl", "ssl", "backup", "agent-check", "disabled");
+	private static final Set<String> FLAGS = Set.of("check", "check-ssl", "ssl", "backup", "agent-check", "disabled",
+			"send-proxy", "send-proxy-v2");
 
 	private static final Pattern DATABASE_PORT = Pattern.compile("\\d?[56]4[34]\\d");
 
@@ -180,8 +181,18 @@ public final class Proxy {
 			.toList();
 	}
 
+	public Line bindLine() {
+		return this.binds.isEmpty() ? this.header.line() : this.binds.get(0).line();
+	}
+
 	public List<Server> servers() {
 		return this.servers;
+	}
+
+	/** The name of the section whose checks the last server uses, or empty. */
+	public String tracked() {
+		return this.servers.isEmpty() ? ""
+				: this.servers.get(this.servers.size() - 1).option("track").last().split("/", 2)[0];
 	}
 
 	public List<Proxy> frontends() {
@@ -206,6 +217,17 @@ public final class Proxy {
 		// Patroni sends no body for OPTIONS or HEAD.
 		return (expectsBody() && !method.equals("GET")) ? RestPath.NOBODY
 				: RestPath.of(method, send.after("uri").isEmpty() ? option.word(both ? 3 : 2) : send.after("uri"));
+	}
+
+	/** Returns whether a replica can pass the check. */
+	public boolean isRoleBlind() {
+		return !checksHttp()
+				|| this.servers.stream().anyMatch((server) -> !server.has("check") && !server.has("disabled"))
+				|| (path() == RestPath.EVERY_MEMBER && !expectsBody());
+	}
+
+	public boolean checksDatabasePort(Server server) {
+		return checkPort(server).equals(server.address().port()) && server.hasDatabasePort() && !server.has("addr");
 	}
 
 	public boolean expectsBody() {

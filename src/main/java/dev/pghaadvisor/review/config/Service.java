@@ -4,8 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.paste.Line;
@@ -75,10 +77,26 @@ public record Service(Line line, String name, Map<String, Entry> variables, List
 	}
 
 	boolean isCalled(String member) {
-		return !member.isEmpty() && Stream
-			.of(this.name, this.definition.at("hostname").text(), this.definition.at("container_name").text(),
-					variable("PATRONI_NAME").text())
-			.anyMatch(member::equals);
+		return !member.isEmpty() && (names().contains(member) || variable("PATRONI_NAME").text().equals(member));
+	}
+
+	/** The names by which other containers reach this one. */
+	public List<String> names() {
+		return List.of(this.name, this.definition.at("hostname").text(), this.definition.at("container_name").text());
+	}
+
+	/** The host's ports that lead to one of the container's. */
+	public Set<String> publishedAs(String port) {
+		return this.definition.at("ports")
+			.list()
+			.stream()
+			.limit(MOST_SETTINGS)
+			.map((one) -> (one.at("target").isSet() ? one.at("published").text() + ":" + one.at("target").text()
+					: one.text().replace("/tcp", ""))
+				.split(":"))
+			.filter((parts) -> parts.length > 1 && parts[parts.length - 1].equals(port))
+			.map((parts) -> parts[parts.length - 2])
+			.collect(Collectors.toSet());
 	}
 
 	/** Returns whether other hosts can reach one of the container's ports. */

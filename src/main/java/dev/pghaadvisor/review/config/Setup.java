@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,6 +27,8 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 
 	/** More members than any cluster has. The limit keeps comparisons of pairs cheap. */
 	private static final int MOST_MEMBERS = 64;
+
+	private static final Pattern STANZA = Pattern.compile("--stanza[= ][\"']?([\\w.-]+)");
 
 	/** A database host that a Patroni file or {@code patronictl list} names. */
 	public record Peer(String name, Address address, boolean promotable) {
@@ -196,15 +199,71 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 				&& this.etcd.size() < 3) {
 			return 0;
 		}
+		boolean isDemo = isDemo();
 		IntStream peers = this.etcd.stream()
 			.mapToInt((file) -> (int) file.peers().stream().map((peer) -> peer.split("=", 2)[0]).distinct().count());
 		IntStream endpoints = this.patroni.stream()
-			.mapToInt((file) -> (int) file.etcdEndpoints().addresses().stream().distinct().count());
+			.mapToInt((file) -> (int) file.etcdEndpoints()
+				.addresses()
+				.stream()
+				.filter((one) -> isDemo || !one.isLoopback())
+				.distinct()
+				.count());
+		// A unit or an excerpt can belong to a member that has a file too.
 		long files = this.etcd.stream()
-			.map((file) -> file.at("name").text() + " " + file.at("initial-advertise-peer-urls").text())
+			.filter((file) -> file.isWhole() || file.container().isPresent())
+			.map((file) -> file.at("initial-advertise-peer-urls").or(file.at("advertise-client-urls")).text() + " "
+					+ file.at("name").text())
 			.distinct()
 			.count();
-		return (int) Math.max(files, IntStream.concat(peers, endpoints).max().orElse(0));
+		int listed = peers.max().orElse(0);
+		int most = (int) Math.max(files, endpoints.max().orElse(0));
+		// A file that couldn't be read might list more.
+		return (listed > 2 && files <= listed) ? listed
+				: this.companions.unread().contains(Topic.ETCD) ? 0 : Math.max(listed, most);
+	}
+
+	/** The virtual IPs of Keepalived and vip-manager. */
+	public Set<String> vips() {
+		return Stream
+			.concat(this.vrrp.stream().limit(MOST_MEMBERS).flatMap((one) -> one.vips().stream()),
+					this.companions.vipManagers().stream().map((manager) -> manager.ip().word()))
+			.filter((vip) -> Address.of(vip).isKnown())
+			.collect(Collectors.toSet());
+	}
+
+	public Line vipLine(String vip) {
+		return Stream
+			.concat(this.vrrp.stream()
+				.limit(MOST_MEMBERS)
+				.flatMap((one) -> one.block().block("virtual_ipaddress").children().stream())
+				.filter((item) -> Address.of(item.directive().word(0)).host().equals(vip))
+				.map((item) -> item.directive().line()),
+					this.companions.vipManagers().stream().map((manager) -> manager.ip().line()))
+			.findFirst()
+			.orElse(Line.NONE);
+	}
+
+	/** Returns whether nothing suggests that writes pass through HAProxy. */
+	public boolean isDirect() {
+		return this.haproxy.isEmpty() && !this.companions.unread().contains(Topic.HAPROXY)
+				&& this.vrrp.stream().limit(MOST_MEMBERS).noneMatch((one) -> one.tests(CheckScript.Tests.PROXY));
+	}
+
+	/** Returns whether {@code patronictl list} shows a streaming replica. */
+	public boolean streams() {
+		return this.list.stream()
+			.flatMap((table) -> table.rows().stream().limit(MOST_MEMBERS))
+			.anyMatch((row) -> row.state().equals("streaming"));
+	}
+
+	/** pgBackRest's stanza in a member's archive_command, or empty. */
+	public String stanza(PatroniFile file) {
+		return STANZA.matcher(postgresql(file, "parameters/archive_command").text())
+			.results()
+			.map((found) -> found.group(1))
+			.findFirst()
+			.orElse("");
 	}
 
 }

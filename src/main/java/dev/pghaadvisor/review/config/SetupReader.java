@@ -2,9 +2,11 @@ package dev.pghaadvisor.review.config;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumSet;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -27,9 +29,14 @@ public final class SetupReader {
 
 	private static final int MOST_NOTES = 200;
 
+	private static final int MOST_SKIPS = 2;
+
 	private static final Pattern LIVE = Pattern.compile("(?i)(show|edit)[-_ ]?config|dynamic|dcs|/config\\b(?![.])");
 
 	private static final Pattern LOCAL_NAME = Pattern.compile("(?i)(patroni|postgres|config)[\\w-]{0,20}[.]ya?ml");
+
+	private static final Pattern STARTS_PATRONI = Pattern
+		.compile("\\s*+ExecStart ?= ?(?:\\S*python\\S* )?(?:\\S*/)?patroni(?:[.]py)?(?: |$)");
 
 	private static final Pattern ASSIGNMENT = Pattern.compile("\\s+[a-z_.]{1,60}(?: ?=.*|:[^\\s/].*)");
 
@@ -39,9 +46,14 @@ public final class SetupReader {
 
 	private final List<Part> parts = new ArrayList<>();
 
-	private final Set<Topic> unread = EnumSet.noneOf(Topic.class);
+	/** Where the first unread file of each topic starts. */
+	private final Map<Topic, Line> unread = new EnumMap<>(Topic.class);
+
+	private final List<Line> unfinished = new ArrayList<>();
 
 	private final List<Line> oddSpaces = new ArrayList<>();
+
+	private final Map<String, Integer> skips = new LinkedHashMap<>();
 
 	private final Clusters clusters;
 
@@ -91,10 +103,20 @@ public final class SetupReader {
 					}
 				}
 				findOddSpaces(upload, all);
+				// A paste can lose its last line break on the way here.
+				if (upload.name().endsWith(".cfg") && all.size() == 1 && all.get(0).kind() == Passage.Kind.HAPROXY
+						&& !all.get(0).fragment() && !upload.text().matches("(?s).*[\r\n]")) {
+					this.unfinished.add(new Line(upload.name(), (int) upload.text().lines().count(), "…"));
+				}
 			}
 		}
 		// Services refer to the other files.
 		compose.forEach(this::read);
+		this.skips.forEach((file, count) -> {
+			if (count > MOST_SKIPS) {
+				this.notes.add(Message.of("note.skipped-more", file, count - MOST_SKIPS));
+			}
+		});
 		this.clusters = new Clusters(this.parts);
 		this.clusters.unassigned().forEach((part) -> note("note.unassigned", part.passage().first()));
 	}
@@ -104,7 +126,7 @@ public final class SetupReader {
 		if (!all.isEmpty() || Collected.host(upload.name()).isEmpty()) {
 			this.notes.add(Message.of(upload.text().startsWith("<failed>") ? "note.failed" : "note.not-recognised",
 					upload.name()));
-			all.forEach((one) -> Topic.of(one).ifPresent(this.unread::add));
+			all.forEach(this::missed);
 		}
 	}
 
@@ -123,6 +145,15 @@ public final class SetupReader {
 	/** Returns whether a skipped file seems to configure the cluster. */
 	public boolean hasUnread() {
 		return !this.unread.isEmpty();
+	}
+
+	/** The skipped files that seem to configure the cluster. */
+	public List<Message> unread() {
+		return this.unread.values()
+			.stream()
+			.distinct()
+			.map((line) -> Message.of("note.unread", line.file(), line.number()))
+			.toList();
 	}
 
 	public List<Recognised> recognised() {
@@ -182,12 +213,19 @@ public final class SetupReader {
 	}
 
 	private String skip(String key, Passage passage, Line line) {
-		Topic.of(passage).ifPresent(this.unread::add);
+		missed(passage);
 		return note(key, line);
 	}
 
+	private void missed(Passage passage) {
+		Topic.of(passage).ifPresent((topic) -> this.unread.putIfAbsent(topic, passage.first()));
+	}
+
 	private String note(String key, Line line) {
-		this.notes.add(Message.of(key, line.file(), line.number()));
+		// A tutorial has many commands between its files.
+		if (!key.equals("note.skipped") || this.skips.merge(line.file(), 1, Integer::sum) <= MOST_SKIPS) {
+			this.notes.add(Message.of(key, line.file(), line.number()));
+		}
 		return "";
 	}
 
@@ -228,7 +266,7 @@ public final class SetupReader {
 		if (hasAny(root, YamlKeys.SHARED) || !root.at("postgresql").map().isEmpty()
 				|| (shown && texts.equals(List.of("{}")))) {
 			return added(passage,
-					new Shared(root, true, !passage.fragment() && (shown || hasAny(root, YamlKeys.SHARED))),
+					new Shared(root, true, !passage.fragment() && (shown || new Shared(root, true, false).hasTimers())),
 					"show-config");
 		}
 		return skip("note.skipped", passage, passage.first());
@@ -246,7 +284,7 @@ public final class SetupReader {
 		if (!patronis || (passage.fragment() && assignment.isEmpty())) {
 			return skip("note.invalid", passage, problem);
 		}
-		this.unread.add(Topic.PATRONI);
+		this.unread.putIfAbsent(Topic.PATRONI, problem);
 		return added(passage, assignment.orElse(problem).keyOnly(), "patroni");
 	}
 
@@ -257,6 +295,10 @@ public final class SetupReader {
 	private String environment(Passage passage) {
 		Service service = Service.parse(passage);
 		added(passage, service, "");
+		if (passage.kind() == Passage.Kind.UNIT
+				&& passage.code().stream().anyMatch((line) -> STARTS_PATRONI.matcher(line.text()).lookingAt())) {
+			return added(passage, IniFile.parse(passage), "unit");
+		}
 		String kind = program(passage, service, EtcdFile.parse(passage));
 		boolean useful = passage.hint().endsWith(".env")
 				|| service.variables().keySet().stream().anyMatch((name) -> name.startsWith("PATRONI_"));
@@ -310,7 +352,7 @@ public final class SetupReader {
 		added(passage, service, "");
 		if (PatroniVariables.isMember(service, Part.holding(this.parts, PatroniFile.class))) {
 			if (service.incomplete()) {
-				this.unread.add(Topic.VARIABLES);
+				this.unread.putIfAbsent(Topic.VARIABLES, service.line());
 				note("note.env-file", service.line());
 			}
 			return;
@@ -341,7 +383,7 @@ public final class SetupReader {
 	public List<Setup> setups(Versions stated, Collection<DcsSetting> changed) {
 		List<Setup> all = this.clusters.all()
 			.stream()
-			.map((files) -> files.setup(stated, this.unread, this.oddSpaces, changed))
+			.map((files) -> files.setup(stated, this.unread.keySet(), this.oddSpaces, this.unfinished, changed))
 			.toList();
 		return all.stream().map((one) -> one.among(all.stream().filter((other) -> other != one).toList())).toList();
 	}

@@ -23,6 +23,10 @@ public record Shared(Entry root, boolean live, boolean whole) {
 		return this.whole || at(path).isSet();
 	}
 
+	boolean hasTimers() {
+		return at("ttl").or(at("loop_wait")).or(at("retry_timeout")).isSet();
+	}
+
 	public boolean isSynchronous() {
 		return at("synchronous_mode").isOn() || isQuorum();
 	}

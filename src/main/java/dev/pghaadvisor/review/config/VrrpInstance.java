@@ -1,14 +1,18 @@
 package dev.pghaadvisor.review.config;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.settings.KeepalivedTimers;
 import dev.pghaadvisor.review.paste.Line;
@@ -27,7 +31,7 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 	private static final int OWNER = 255;
 
 	/** What {@code global_defs} sets for all instances. */
-	public record Globals(Directive strict, Directive version) {
+	public record Globals(Directive strict, Directive version, Directive security, Directive user) {
 	}
 
 	/**
@@ -35,10 +39,11 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 	 *
 	 * @param weightLine the line that sets the weight
 	 */
-	public record Tracked(Directive command, CheckScript script, int weight, Line weightLine, KeepalivedTimers timers) {
+	public record Tracked(Directive command, CheckScript script, int weight, Line weightLine, KeepalivedTimers timers,
+			Directive user) {
 
 		Tracked weighted(int other, Line line) {
-			return new Tracked(this.command, this.script, other, line, this.timers);
+			return new Tracked(this.command, this.script, other, line, this.timers, this.user);
 		}
 
 	}
@@ -47,10 +52,11 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 	 * Reads a file's instances.
 	 * @param scripts finds the check script that a command runs
 	 */
-	static List<VrrpInstance> parse(Passage passage, int file, Function<String, Optional<CheckScript>> scripts) {
+	static List<VrrpInstance> parse(Passage passage, int file, Function<String, Optional<CheckScript>> scripts,
+			List<HaproxyFile> proxies) {
 		Block root = Block.parse(passage);
 		Map<String, Tracked> defined = new HashMap<>();
-		root.all("vrrp_script").forEach((script) -> defined.put(script.name(), definition(script, scripts)));
+		root.all("vrrp_script").forEach((script) -> defined.put(script.name(), definition(script, scripts, proxies)));
 		Map<String, Boolean> groups = new HashMap<>();
 		for (Block group : root.all("vrrp_sync_group")) {
 			boolean tracks = group.has("track_script") || group.has("track_process") || group.has("track_file");
@@ -58,7 +64,8 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 		}
 		boolean servers = root.has("virtual_server") || root.has("include");
 		Globals globals = new Globals(root.block("global_defs").get("vrrp_strict"),
-				root.block("global_defs").get("vrrp_version"));
+				root.block("global_defs").get("vrrp_version"), root.block("global_defs").get("enable_script_security"),
+				root.block("global_defs").get("script_user"));
 		List<VrrpInstance> instances = new ArrayList<>();
 		for (Block block : root.all("vrrp_instance")) {
 			List<Tracked> tracked = new ArrayList<>();
@@ -82,7 +89,8 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 		return instances;
 	}
 
-	private static Tracked definition(Block script, Function<String, Optional<CheckScript>> scripts) {
+	private static Tracked definition(Block script, Function<String, Optional<CheckScript>> scripts,
+			List<HaproxyFile> proxies) {
 		Directive command = script.get("script");
 		String text = command.words().stream().skip(1).collect(Collectors.joining(" "));
 		CheckScript inline = CheckScript.of(List.of(command.line()));
@@ -91,9 +99,10 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 		CheckScript tests = isFile
 				? scripts.apply(text).orElse(new CheckScript(CheckScript.Tests.UNKNOWN, command.line(), "")) : inline;
 		int interval = count(script.get("interval"), 1);
-		return new Tracked(command, tests, weight(script.get("weight")), script.get("weight").line(),
+		return new Tracked(command, tests.beside(proxies), weight(script.get("weight")), script.get("weight").line(),
 				new KeepalivedTimers(1, interval, count(script.get("timeout"), interval), count(script.get("fall"), 1),
-						count(script.get("rise"), 1)));
+						count(script.get("rise"), 1)),
+				script.get("user"));
 	}
 
 	private static Tracked overridden(Tracked script, Directive item) {
@@ -155,8 +164,44 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 
 	/** The priority when all checks pass, or when all fail. */
 	public int priority(boolean healthy) {
-		return priority()
-				+ this.tracked.stream().mapToInt(Tracked::weight).filter((weight) -> weight > 0 == healthy).sum();
+		return weighted((one) -> healthy);
+	}
+
+	/**
+	 * The priority on a replica's host, or empty if a failed check releases the address.
+	 */
+	public OptionalInt onReplica() {
+		Predicate<Tracked> passes = (one) -> one.script().tests() != CheckScript.Tests.LEADER
+				&& one.script().tests() != CheckScript.Tests.ROLE_IN_JSON;
+		return this.tracked.stream().anyMatch((one) -> !passes.test(one) && (one.weight() == 0 || isOwner()))
+				? OptionalInt.empty() : OptionalInt.of(weighted(passes));
+	}
+
+	/** Keepalived keeps the result between 1 and 254. */
+	private int weighted(Predicate<Tracked> passes) {
+		int change = this.tracked.stream()
+			.filter((one) -> one.weight() > 0 == passes.test(one))
+			.mapToInt(Tracked::weight)
+			.sum();
+		return isOwner() ? OWNER : Math.max(1, Math.min(OWNER - 1, priority() + change));
+	}
+
+	/** The addresses of its own host and its peers, if it uses unicast. */
+	public List<Address> hosts() {
+		return Stream
+			.concat(Stream.of(this.block.get("unicast_src_ip").last()), this.block.items("unicast_peer").stream())
+			.map(Address::of)
+			.filter(Address::isKnown)
+			.distinct()
+			.toList();
+	}
+
+	/**
+	 * Returns whether the other is on another host, and competes for the same address.
+	 */
+	public boolean isPeerOf(VrrpInstance other) {
+		return other.file != this.file && (vips().isEmpty() ? other.block.name().equals(this.block.name())
+				: !Collections.disjoint(vips(), other.vips()));
 	}
 
 }

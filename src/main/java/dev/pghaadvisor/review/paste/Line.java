@@ -39,6 +39,10 @@ public record Line(String file, int number, String text) {
 		return code.substring(0, end).stripTrailing() + ((end < code.length()) ? " …" : "");
 	}
 
+	public Line or(Line other) {
+		return (this.number > 0) ? this : other;
+	}
+
 	/** The same place, showing only the given text. */
 	public Line with(String other) {
 		return new Line(this.file, this.number, other);

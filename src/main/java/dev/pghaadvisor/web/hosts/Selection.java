@@ -31,6 +31,11 @@ final class Selection {
 
 	private static final Pattern TICK = Pattern.compile("(?i)x|yes|y|ja|true|1|[\\u2713\\u2714\\u2705]");
 
+	private static final Pattern FRONT = Pattern.compile("(ha|keepalived|vrrp)(_?(nodes?|hosts?|servers?))?_?[0-9]*");
+
+	private static final String[] VIP = { "virtual_ip", "vip", "cluster_vip", "keepalived_vip", "vip_address",
+			"virtual_ipaddress", "floating_ip" };
+
 	private static final String[] USER = { "ansible_user", "ansible_ssh_user", "ssh_user", "user", "username",
 			"login" };
 
@@ -75,7 +80,12 @@ final class Selection {
 			Set<Purpose> stated = Objects.requireNonNull(purposes.get(entry));
 			Set<Purpose> found = (roles(stated).isEmpty() && !stated.contains(Purpose.OTHER_SYSTEM)) ? byName(entry)
 					: stated;
-			PastedHost host = host(entry, found);
+			// Beside named database hosts, "ha" means the hosts in front of them.
+			boolean front = databasesStated && roles(found).isEmpty() && !found.contains(Purpose.OTHER_SYSTEM)
+					&& Stream.concat(entry.groups().stream(), Stream.of(name(entry)))
+						.map(Listing::key)
+						.anyMatch(FRONT.asMatchPredicate());
+			PastedHost host = host(entry, front ? Set.of(Purpose.PROXY) : found);
 			if (this.listing.variable(entry, "status", "state")
 				.matches("(?i)terminated|deleted|decommissioned|retired")) {
 				this.skipped.add("\"%s\" was skipped, because it is out of service.".formatted(host.title()));
@@ -105,11 +115,15 @@ final class Selection {
 				hosts.stream().anyMatch((host) -> !Set.of(Role.PGBACKREST).containsAll(host.roles())));
 	}
 
-	private static String vip(List<Listing.Entry> entries) {
+	private String vip(List<Listing.Entry> entries) {
 		return entries.stream()
 			.filter((entry) -> Listing.key(name(entry)).matches("(.*_)?vip"))
 			.flatMap((entry) -> Addresses.of(entry).candidates().stream())
 			.findFirst()
+			.or(() -> entries.stream()
+				.map((entry) -> this.listing.variable(entry, VIP))
+				.filter(Addresses::isAddress)
+				.findFirst())
 			.orElse("");
 	}
 
@@ -295,7 +309,7 @@ final class Selection {
 	private void unusedVariables() {
 		Set<String> names = this.listing.groupVariableNames();
 		this.listing.hosts().forEach((entry) -> names.addAll(entry.values().keySet()));
-		Stream.of(USER, PORT, SITE, CLUSTER).flatMap(Stream::of).forEach(names::remove);
+		Stream.of(USER, PORT, SITE, CLUSTER, VIP).flatMap(Stream::of).forEach(names::remove);
 		names.removeIf((name) -> name.isEmpty() || ROLE.matcher(name).matches() || NAME.matcher(name).matches() || name
 			.matches(
 					"ansible_(ssh_)?host|((private|internal|public|external|bind)_)?(ip(v4)?|ip_?address|(ip_)?add?resse?)"));

@@ -56,8 +56,10 @@ final class TableReader {
 			if (index == at || border || cells.stream().map(Listing::key).toList().equals(header)) {
 				continue;
 			}
-			if (index < at
-					|| cells.stream().filter((cell) -> !cell.isBlank()).count() < 2 && !Addresses.occursIn(line)) {
+			// Only a real separator shows that a row's address is missing.
+			boolean note = cells.stream().noneMatch(Addresses::resemblesAddress) && !Addresses.occursIn(line)
+					&& (separator.startsWith(" ") || cells.stream().filter((cell) -> !cell.isBlank()).count() < 2);
+			if (index < at || note) {
 				listing.skip(index, line);
 				continue;
 			}

@@ -164,4 +164,20 @@ class PastedHostsTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "All run Patroni", "rack two" })
+	void skipsANoteBelowATable(String note) {
+		PastedHosts pasted = PastedHosts.read("Name IP\na 10.4.0.1\nb 10.4.0.2\nc 10.4.0.3\n\n" + note);
+		assertThat(pasted.hosts()).map(PastedHost::title).containsExactly("a", "b", "c");
+		assertThat(pasted.skipped()).singleElement().asString().contains(note);
+	}
+
+	@Test
+	void readsTheProxiesAndTheVirtualIpOfAnHaGroup() {
+		PastedHosts pasted = PastedHosts
+			.read("[db]\na ip=10.4.0.1\nb ip=10.4.0.2\n[ha]\nha1 ip=10.4.0.8\n[all:vars]\nvirtual_ip=10.4.0.9");
+		assertThat(pasted.hosts().get(2).roles()).containsExactly(Role.HAPROXY);
+		assertThat(pasted.vip()).isEqualTo("10.4.0.9");
+	}
+
 }

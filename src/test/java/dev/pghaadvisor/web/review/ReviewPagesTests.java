@@ -41,8 +41,8 @@ class ReviewPagesTests {
 		assertThat(this.mvc.get().uri("/review")).bodyText()
 			.contains("href=\"/review/example\"", "/review/checks/failsafe-off");
 		assertThat(this.mvc.get().uri("/review/example")).bodyText()
-			.contains("The full design", "virtual IP 192.0.2.100", "Fix these first", "download=\"review.md\"",
-					"/advisor?");
+			.contains("The full design", "What the review understood", "192.0.2.100", "Fix these first",
+					"download=\"review.md\"", "/advisor?");
 		assertThat(this.mvc.get().uri("/review/example").header(HttpHeaders.ACCEPT_LANGUAGE, "de")).bodyText()
 			.contains("Die virtuelle IP bleibt")
 			.doesNotContain("??");

@@ -1,0 +1,180 @@
+package dev.pghaadvisor.review.path;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.review.config.Address;
+import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.HbaLine;
+import dev.pghaadvisor.review.config.Need;
+import dev.pghaadvisor.review.config.PatroniFile;
+import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.paste.Line;
+import dev.pghaadvisor.review.path.Link.Lane;
+import dev.pghaadvisor.review.path.Link.Program;
+import dev.pghaadvisor.review.path.Link.State;
+
+/** Follows a login through a member's pg_hba rules, of which the first match decides. */
+final class Logins {
+
+	static final Address ANYWHERE = Address.of("");
+
+	private static final int MOST_REJECTS = 16;
+
+	private final Setup setup;
+
+	private final Map<Line, List<HbaLine>> lists = new HashMap<>();
+
+	private final Map<List<Object>, Optional<HbaLine>> decisions = new HashMap<>();
+
+	Logins(Setup setup) {
+		this.setup = setup;
+	}
+
+	/** Replicas copy the rules of the member that ran the bootstrap. */
+	private PatroniFile file(Member server) {
+		return Stream.concat(Stream.of(server.file()), this.setup.patroni().stream())
+			.filter((file) -> HbaLine.source(this.setup, file).isSet())
+			.findFirst()
+			.orElse(server.file());
+	}
+
+	/** An application's login. Its user and database are unknown, so any will do. */
+	Link application(Member server, Address source) {
+		Link link = from(server, source);
+		// Unknown clients are often in the members' own network.
+		Link nearby = (source == ANYWHERE && server.address().isIp()) ? from(server, server.address()) : link;
+		return (link.state() == State.SOUND && nearby.why().equals("rejected"))
+				? nearby.atWorst(State.DOUBTFUL, Need.HBA) : link;
+	}
+
+	private Link from(Member server, Address source) {
+		PatroniFile file = file(server);
+		Entry rules = HbaLine.source(this.setup, file);
+		Link link = Link.of(Lane.WRITE, Program.POSTGRESQL, "hba-clients-rejected", server.name(),
+				rules.line().keyOnly());
+		// The rules under bootstrap follow those of initdb, which admit loopback.
+		if (!rules.isSet() || (source.isLoopback() && rules.line().equals(file.at("bootstrap/pg_hba").line()))) {
+			return rules.isSet() ? link : link.unknown(Need.HBA);
+		}
+		List<String> own = Stream.of("replication", "rewind")
+			.map((role) -> file.login(role).at("username").text())
+			.toList();
+		return judge(link, server, file, "prefer",
+				(tls) -> first(rules, source, tls, List.of(own),
+						(rule) -> rule.rejects() ? rule.databases().contains("all") && rule.users().contains("all")
+								: !rule.databases().equals(List.of("replication")) && !own.containsAll(rule.users())),
+				false);
+	}
+
+	Link replication(Member replica, Member leader) {
+		PatroniFile file = file(leader);
+		Entry rules = HbaLine.source(this.setup, file);
+		Entry login = replica.file().login("replication");
+		String user = login.at("username").text();
+		Link link = Link
+			.of(Lane.REPLICATION, Program.POSTGRESQL, "hba-replication-missing", leader.name(), rules.line().keyOnly())
+			.from(replica);
+		// The file can have been edited since the bootstrap, and a streaming replica
+		// suggests that it was.
+		boolean outdated = this.setup.streams() && (!rules.isSet() || rules == file.at("bootstrap/pg_hba"));
+		if (!rules.isSet()) {
+			return outdated ? link.assuming(Need.HBA) : link.unknown(Need.HBA);
+		}
+		Address source = replica.address().isLoopback() ? ANYWHERE : replica.address();
+		Function<Boolean, Optional<HbaLine>> first = (tls) -> first(rules, source, tls, user,
+				(rule) -> rule.isForReplication(user));
+		Link judged = judge(link, leader, file, login.at("sslmode").word(), first, true);
+		Optional<HbaLine> rule = first.apply(true).or(() -> first.apply(false));
+		if (judged.state() != State.SOUND || rule.isEmpty()) {
+			return outdated ? judged.atWorst(State.SOUND, Need.HBA) : judged;
+		}
+		Link admitted = rule.get().covers(source).isPresent() ? judged : judged.assuming(Need.ADDRESSES);
+		return Link.all(Stream.of(admitted, credentials(replica, leader, rule.get())));
+	}
+
+	/** Only the first leader creates the role, so all members need the same login. */
+	private Link credentials(Member replica, Member leader, HbaLine rule) {
+		Entry login = replica.file().login("replication");
+		Entry other = leader.file().login("replication");
+		Function<Line, Link> link = (line) -> Link
+			.of(Lane.REPLICATION, Program.POSTGRESQL, "replication-login-fails", leader.name(), line)
+			.from(replica);
+		if (rule.method().equals("cert") && replica.file().isWhole() && !login.at("sslcert").isSet()) {
+			return link.apply(login.line().keyOnly()).faulty(false, "certificate", rule.line());
+		}
+		for (String key : List.of("username", "password")) {
+			if (login.at(key).contradicts(other.at(key))
+					&& (key.equals("username") || rule.method().matches("md5|password|scram-sha-256"))) {
+				return link.apply(login.at(key).line().with(key + ": …"))
+					.faulty(!this.setup.streams(), "login", other.at(key).line().with(key + ": …"));
+			}
+		}
+		Entry hashes = this.setup.postgresql(leader.file(), "parameters/password_encryption");
+		return (rule.method().startsWith("scram") && hashes.word().equals("md5"))
+				? link.apply(rule.line()).faulty(false, "hash", hashes.line()) : Link.NONE;
+	}
+
+	/**
+	 * Tries the login with and without TLS, as libpq does.
+	 * @param needed whether the cluster can't work without a rule for this login
+	 */
+	private Link judge(Link link, Member server, PatroniFile file, String sslmode,
+			Function<Boolean, Optional<HbaLine>> first, boolean needed) {
+		Entry ssl = this.setup.postgresql(server.file(), "parameters/ssl");
+		Optional<HbaLine> plain = first.apply(false);
+		Optional<HbaLine> encrypted = first.apply(true);
+		boolean admitsPlain = plain.filter((rule) -> !rule.rejects()).isPresent();
+		boolean admitsTls = encrypted.filter((rule) -> !rule.rejects()).isPresent();
+		boolean triesPlain = !sslmode.matches("require|verify-.*");
+		boolean triesTls = !sslmode.equals("disable");
+		if ((triesPlain && admitsPlain) || (triesTls && admitsTls && ssl.isOn())) {
+			return link;
+		}
+		Entry rules = HbaLine.source(this.setup, file);
+		boolean certain = server.file() == server.own() || rules == this.setup.shared().at("postgresql/pg_hba");
+		if (!HbaLine.isWhole(this.setup, file, rules)) {
+			return link.unknown(Need.HBA);
+		}
+		Optional<HbaLine> rule = admitsPlain ? plain : encrypted.or(() -> plain);
+		if (rule.isEmpty()) {
+			return link.faulty(certain && needed, "no-rule", Line.NONE);
+		}
+		Link ruled = link.calledAt(rule.get().line());
+		// PostgreSQL's own files could turn TLS on.
+		return rule.get().rejects() ? ruled.faulty(certain, "rejected", Line.NONE)
+				: ruled.faulty(certain && (ssl.isSet() || !triesTls), "tls", ssl.line());
+	}
+
+	/**
+	 * @param who what tells this login from the others with the same source */
+	private Optional<HbaLine> first(Entry rules, Address source, boolean tls, Object who, Predicate<HbaLine> concerns) {
+		return this.decisions.computeIfAbsent(List.of(rules.line(), source.host(), tls, who), (key) -> {
+			List<HbaLine> rejects = new ArrayList<>();
+			for (HbaLine rule : this.lists.computeIfAbsent(rules.line(), (line) -> HbaLine.of(rules))) {
+				if (rule.type().equals(tls ? "hostnossl" : "hostssl") || !concerns.test(rule)) {
+					continue;
+				}
+				Optional<Boolean> covers = rule.covers(source);
+				if (covers.orElse(false)) {
+					return Optional.of(rule);
+				}
+				// An unknown source can be in any network that no earlier rule rejects.
+				if (covers.isEmpty() && !rule.rejects() && rejects.stream().noneMatch((reject) -> reject.hides(rule))) {
+					return Optional.of(rule);
+				}
+				if (covers.isEmpty() && rule.rejects() && rejects.size() < MOST_REJECTS) {
+					rejects.add(rule);
+				}
+			}
+			return Optional.empty();
+		});
+	}
+
+}

@@ -1,0 +1,199 @@
+package dev.pghaadvisor.review.path;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.review.config.Address;
+import dev.pghaadvisor.review.config.CheckScript;
+import dev.pghaadvisor.review.config.Directive;
+import dev.pghaadvisor.review.config.HaproxyFile;
+import dev.pghaadvisor.review.config.Need;
+import dev.pghaadvisor.review.config.Proxy;
+import dev.pghaadvisor.review.config.RestPath;
+import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.paste.Line;
+import dev.pghaadvisor.review.path.Link.Lane;
+import dev.pghaadvisor.review.path.Link.Program;
+
+/** The links from HAProxy to the members, for sessions and for health checks. */
+record Proxies(Setup setup, Members members, Databases databases) {
+
+	static final int MOST = 32;
+
+	private static final String SERVER = "haproxy-server-unreachable";
+
+	private static final String MISSING = "haproxy-member-missing";
+
+	private static final String CHECK = "haproxy-check-cannot-pass";
+
+	private static final String ROLE = "haproxy-role-blind";
+
+	/** Where a proxy accepts its clients. */
+	static Listener front(Proxy proxy) {
+		List<Proxy> frontends = proxy.frontends().stream().limit(MOST).toList();
+		return new Listener(frontends.stream().flatMap((frontend) -> frontend.binds().stream()).toList(),
+				frontends.stream().findFirst().orElse(proxy).bindLine(), Need.HAPROXY);
+	}
+
+	List<Link> links() {
+		List<Link> links = new ArrayList<>();
+		for (HaproxyFile file : this.setup.haproxy().stream().filter((one) -> !one.fragment()).toList()) {
+			List<Proxy> writes = file.toLeader(MOST);
+			// A section can exist only for the checks that others track.
+			writes.stream()
+				.filter((proxy) -> writes.stream().noneMatch((other) -> other.tracked().equals(proxy.name()))
+						|| !front(proxy).binds().isEmpty())
+				.forEach((proxy) -> links.add(entry(file, proxy)));
+			writes.stream().filter(file.writes()::contains).forEach((proxy) -> links.add(role(proxy)));
+			if (writes.isEmpty() && !file.databases().isEmpty()) {
+				links.add(Link.of(Lane.WRITE, Program.HAPROXY, ROLE, "", file.line()).unknown(Need.WRITE_PROXY));
+			}
+			Stream.concat(writes.stream(), file.databases().stream().limit(MOST))
+				.distinct()
+				.filter((proxy) -> !proxy.tracked().isEmpty() || !this.setup.isPoolerTier(proxy))
+				.forEach((proxy) -> servers(proxy, writes.contains(proxy), links));
+		}
+		boolean expected = !this.setup.haproxy().isEmpty()
+				|| this.setup.writeVips().stream().anyMatch((vip) -> vip.tests(CheckScript.Tests.PROXY));
+		if (expected && links.stream().noneMatch((link) -> link.check().equals(ROLE))) {
+			links.add(Link.of(Lane.WRITE, Program.HAPROXY, ROLE, "", Line.NONE)
+				.unknown(this.setup.haproxy().stream().allMatch(HaproxyFile::fragment) ? Need.HAPROXY
+						: Need.WRITE_PROXY));
+		}
+		return links;
+	}
+
+	/**
+	 * HAProxy lets two sections bind one port, and the kernel then splits the clients.
+	 */
+	private Link entry(HaproxyFile file, Proxy proxy) {
+		Listener front = front(proxy);
+		Link link = Link.of(Lane.WRITE, Program.HAPROXY, "address-conflict",
+				front.port().matches("\\d{1,5}") ? ":" + front.port() : "", front.line());
+		Stream<Listener> sections = file.proxies()
+			.stream()
+			.limit(MOST)
+			.filter((other) -> !proxy.frontends().contains(other))
+			.map((other) -> new Listener(other.binds(), other.bindLine(), Need.HAPROXY));
+		Stream<Listener> neighbours = this.members.all()
+			.stream()
+			.filter((member) -> sources().stream().anyMatch(member::isAt) || member.has(front.line()))
+			.flatMap((member) -> Stream.of(member.postgresql(this.setup.vips()), member.api(this.setup.vips())));
+		return Stream.concat(sections, neighbours)
+			.filter(front::overlaps)
+			.findFirst()
+			.map((other) -> link.faulty(other.certain(), "twice", other.line()))
+			.orElse(front.binds().isEmpty() ? link.unknown(Need.HAPROXY) : link);
+	}
+
+	private Link role(Proxy proxy) {
+		Link link = Link.of(Lane.HEALTH, Program.API, ROLE, "", proxy.request().or(proxy.header()).line());
+		Directive step = proxy.get("tcp-check");
+		if (proxy.servers().size() < 2) {
+			return link;
+		}
+		if (proxy.get("check").word(1).equals("external-check") || (step.isPresent() && !step.word(1).equals("connect"))
+				|| proxy.servers().stream().anyMatch((server) -> server.has("agent-check") || server.has("track"))) {
+			return link.unknown(Need.AGENT);
+		}
+		return this.setup.isPoolerTier(proxy) ? link.unknown(Need.POOLER_TIER)
+				: proxy.isRoleBlind() ? link.broken("role", Line.NONE) : link;
+	}
+
+	/** The addresses of the HAProxy hosts, as far as Keepalived names them. */
+	List<Address> sources() {
+		return this.setup.writeVips()
+			.stream()
+			.limit(Members.MOST)
+			.flatMap((vip) -> vip.hosts().stream().limit(Members.MOST))
+			.filter(Address::isIp)
+			.distinct()
+			.limit(Members.MOST)
+			.toList();
+	}
+
+	private void servers(Proxy proxy, boolean writes, List<Link> links) {
+		List<Proxy.Server> servers = proxy.servers().stream().limit(Members.MOST).toList();
+		List<Address> known = Stream.concat(sources().stream(),
+				this.members.all().stream().filter((member) -> member.has(proxy.header().line())).map(Member::address))
+			.distinct()
+			.toList();
+		List<Address> sources = known.isEmpty() ? List.of(Logins.ANYWHERE) : known;
+		// Other networks hide a match, and a single server can be a virtual IP.
+		boolean comparable = this.members.all()
+			.stream()
+			.anyMatch((member) -> (member.own().root().isSet() || this.setup.list().isPresent())
+					&& servers.stream().anyMatch((server) -> member.isAt(server.address())));
+		Lane health = writes ? Lane.HEALTH : Lane.READ;
+		links.add(request(proxy, servers, health));
+		for (Member member : this.members.all()) {
+			Line own = member.own().at("postgresql/connect_address").line();
+			Proxy.Server server = this.members.server(member, servers).orElse(null);
+			if (writes && member.promotable()) {
+				Link listed = Link.of(Lane.WRITE, Program.POSTGRESQL, MISSING, member.name(),
+						(server != null) ? server.line() : proxy.header().line());
+				links.add((server != null) ? (server.has("disabled") ? listed.broken("no-server", own) : listed)
+						: (comparable
+								&& servers.stream().anyMatch((one) -> one.address().isComparableTo(member.address())))
+										? listed.broken("no-server", own) : listed.unknown(Need.ADDRESSES));
+			}
+			if (server == null) {
+				continue;
+			}
+			Link link = Link.of(writes ? Lane.WRITE : Lane.READ, Program.POSTGRESQL, SERVER, member.name(),
+					server.line());
+			Address target = server.address().orPort(front(proxy).port());
+			if (!member.isAt(target) && target.isComparableTo(member.address())) {
+				link = (comparable || target.isNeighbourOf(member.address()))
+						? link.faulty(this.members.at(target).isPresent(), "other-host", own)
+						: link.unknown(Need.ADDRESSES);
+			}
+			// PostgreSQL expects its own protocol first, also for TLS.
+			Optional<String> foreign = Stream.of("send-proxy", "send-proxy-v2", "ssl").filter(server::has).findFirst();
+			if (foreign.isPresent()) {
+				link = link.faulty(!foreign.get().equals("ssl"), "protocol", server.option(foreign.get()).line());
+			}
+			links.addAll(this.databases.reach(link, member, target, writes ? sources : List.of()));
+			if (proxy.checksHttp() && server.has("check")) {
+				links.add(check(proxy, server, member, health));
+			}
+		}
+	}
+
+	/** The faults of a health check that need no other file. */
+	private Link request(Proxy proxy, List<Proxy.Server> servers, Lane lane) {
+		Function<Line, Link> link = (line) -> Link.of(lane, Program.API, CHECK, "", line);
+		List<Proxy.Server> checked = servers.stream()
+			.filter((server) -> proxy.checksHttp() && server.has("check"))
+			.toList();
+		String api = this.members.all().get(0).api(this.setup.vips()).port();
+		if (checked.stream().anyMatch((server) -> List.of("8008", api).contains(proxy.checkPort(server)))) {
+			Directive expect = proxy.get("http-check expect");
+			if (proxy.path() == RestPath.NOBODY) {
+				return link.apply(proxy.request().line()).broken("path", Line.NONE);
+			}
+			if (lane == Lane.HEALTH && expect.word(2).equals("status") && expect.word(3).matches("(?!200)\\d{3}")) {
+				return link.apply(expect.line()).broken("path", proxy.request().line());
+			}
+		}
+		return checked.stream()
+			.filter(proxy::checksDatabasePort)
+			.findFirst()
+			.map((server) -> link.apply(server.line()).broken("protocol", proxy.request().line()))
+			.orElse(link.apply(proxy.request().line()));
+	}
+
+	private Link check(Proxy proxy, Proxy.Server server, Member member, Lane lane) {
+		Address host = server.has("addr") ? Address.of(server.option("addr").last()) : server.address();
+		Link link = Link.of(lane, Program.API, CHECK, member.name(), server.line());
+		if (server.has("addr") && this.members.at(host).filter((other) -> other != member).isPresent()) {
+			return link.broken("other-host", member.own().at("restapi/connect_address").line());
+		}
+		return member.answer(link, new Address(host.host(), proxy.checkPort(server)), proxy.checksWithTls(server),
+				server.has("crt"), this.setup.vips());
+	}
+
+}

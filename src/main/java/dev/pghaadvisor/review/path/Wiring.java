@@ -1,0 +1,139 @@
+package dev.pghaadvisor.review.path;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.review.config.Address;
+import dev.pghaadvisor.review.config.Need;
+import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.config.Topic;
+import dev.pghaadvisor.review.path.Link.Lane;
+import dev.pghaadvisor.review.path.Link.Program;
+import dev.pghaadvisor.review.path.Link.State;
+
+/**
+ * A cluster's links, and what remains of them without each host.
+ *
+ * @param losses the weakest link that writes then depend on, for each host
+ * @param failover the weakest link that any failover depends on
+ */
+public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, Link failover) {
+
+	/** What is left without one host. */
+	public record Loss(String host, Set<Program> programs, Link weakest) {
+
+		public boolean isMember() {
+			return this.programs.contains(Program.POSTGRESQL);
+		}
+
+	}
+
+	public static Wiring of(Setup setup) {
+		Members members = new Members(setup);
+		Logins logins = new Logins(setup);
+		Databases databases = new Databases(setup, members, logins);
+		Proxies proxies = new Proxies(setup, members, databases);
+		Dcs dcs = new Dcs(setup, members);
+		// Variables that couldn't be read can override Patroni's side of any link.
+		UnaryOperator<Link> fair = (link) -> setup.companions().unread().contains(Topic.VARIABLES)
+				&& link.lane() != Lane.BACKUP && link.program() != Program.VIP
+						? link.atWorst(State.UNKNOWN, Need.UNREAD) : link;
+		List<Link> links = Stream
+			.of(new Vips(setup, members, databases).links(), proxies.links(), databases.others(),
+					direct(setup, members, logins), new Replication(setup, members, logins).links(), dcs.links(),
+					new Backups(setup, members).links())
+			.flatMap(List::stream)
+			.filter((link) -> link != Link.NONE)
+			.map(fair)
+			.collect(Collectors.toCollection(ArrayList::new));
+		List<Member> all = members.all();
+		List<Address> fronts = setup.isDirect() ? List.of() : proxies.sources();
+		List<Loss> losses = new ArrayList<>();
+		List<Link> needed = new ArrayList<>();
+		for (Member lost : all) {
+			Link weakest = fair.apply(without(lost, all, links, dcs));
+			Set<Program> programs = EnumSet.of(Program.POSTGRESQL);
+			Map.of(Program.DCS, dcs.isOn(lost), Program.HAPROXY,
+					fronts.stream().anyMatch(lost::isAt)
+							|| setup.haproxy().stream().anyMatch((file) -> lost.has(file.line())))
+				.forEach((program, runs) -> programs.addAll(runs ? Set.of(program) : Set.of()));
+			losses.add(new Loss(lost.name(), programs, weakest));
+			needed.add(weakest);
+		}
+		// A failover can do without one member, but then nothing is left in reserve.
+		Stream
+			.concat(links.stream().filter((link) -> link.lane() == Lane.REPLICATION && link.isFaulty()),
+					all.stream().map(dcs::access).map(fair))
+			.forEach((link) -> needed.add(link.atWorst(State.DOUBTFUL, Need.LIST)));
+		if (setup.size() > Members.MOST
+				|| setup.haproxy().stream().anyMatch((file) -> file.writes().size() > Proxies.MOST)) {
+			needed.add(Link.NONE.unknown(Need.FEWER));
+		}
+		dcs.withoutOwnHosts().forEach((host, link) -> losses.add(new Loss(host, Set.of(Program.DCS), link)));
+		all.stream()
+			.flatMap((lost) -> Stream.concat(Stream.of(dcs.without(lost)),
+					all.stream()
+						.filter((other) -> other != lost)
+						.map((other) -> dcs.access(other, lost))
+						.filter(Link::isFaulty)))
+			.map(fair)
+			.forEach(links::add);
+		return new Wiring(all, links, losses, Link.all(needed.stream()));
+	}
+
+	/** Without an entry point, applications connect to each member themselves. */
+	private static List<Link> direct(Setup setup, Members members, Logins logins) {
+		return (!setup.isDirect() || !setup.vips().isEmpty() || !setup.pgbouncer().isEmpty()) ? List.of()
+				: members.all().stream().map((member) -> logins.application(member, Logins.ANYWHERE)).toList();
+	}
+
+	/**
+	 * The host is assumed to lead. One replica must be able to take over, but Patroni can
+	 * choose any, so writes must reach them all.
+	 */
+	private static Link without(Member lost, List<Member> all, List<Link> links, Dcs dcs) {
+		List<Member> candidates = all.stream().filter((other) -> other != lost && other.promotable()).toList();
+		Link successor = Link.any(candidates.stream()
+			.map((next) -> Link.all(Stream.concat(Stream.of(dcs.access(next, lost)),
+					links.stream()
+						.filter((link) -> lost.promotable() && link.lane() == Lane.REPLICATION
+								&& link.program() == Program.POSTGRESQL && link.to().equals(lost.name())
+								&& (link.from().isEmpty() || link.from().equals(next.name())))))));
+		Set<String> others = all.stream()
+			.filter((member) -> all.size() > 1 && !candidates.contains(member))
+			.map(Member::name)
+			.collect(Collectors.toSet());
+		Link writes = Link.all(links.stream()
+			.filter((link) -> (link.lane() == Lane.WRITE || link.lane() == Lane.HEALTH)
+					&& !others.contains(link.to())));
+		// With one known member, the links to it stand for those to the others.
+		Link own = Link.all(links.stream()
+			.filter((link) -> all.size() == 1 && link.lane() == Lane.REPLICATION
+					&& link.program() == Program.POSTGRESQL));
+		return Link.all(Stream.of(writes, successor, own, dcs.without(lost),
+				(all.size() < 2) ? Link.NONE.unknown(Need.LIST) : Link.NONE));
+	}
+
+	public List<Link> of(String check) {
+		return this.links.stream().filter((link) -> link.check().equals(check)).toList();
+	}
+
+	/** Returns whether the failure of one of the DCS's own hosts stops it. */
+	public boolean hasFragileDcs() {
+		return this.losses.stream().anyMatch((loss) -> !loss.isMember() && loss.weakest().isFaulty());
+	}
+
+	/**
+	 * The members that are assumed to be like another, because their files are missing.
+	 */
+	public List<String> assumed() {
+		return this.members.stream().filter((member) -> member.file() != member.own()).map(Member::name).toList();
+	}
+
+}

@@ -170,7 +170,9 @@ final class EtcdChecks {
 							.addresses()
 							.stream()
 							.anyMatch((endpoint) -> !endpoint.isLoopback()))) {
-				verdict.found(urls.line(), write(file, "advertise-client-urls", "<this member's URL>"));
+				// With a usable URL beside it, Patroni only loses time on the other.
+				boolean usable = urls.addresses().stream().anyMatch((url) -> !url.isLoopback() && !url.isWildcard());
+				verdict.found(usable ? Severity.HYGIENE : Severity.OUTAGE, urls.line(), write(file, "advertise-client-urls", "<this member's URL>"));
 			}
 		}
 	}

@@ -16,6 +16,8 @@ public record Directive(Line line, List<String> words) {
 
 	private static final Pattern TIME = Pattern.compile("(\\d{1,12})(us|ms|s|m|h|d)?");
 
+	private static final Pattern PLACEHOLDER = Pattern.compile("<\\w[\\w .-]{0,60}>");
+
 	private static final Map<String, Double> SECONDS = Map.of("us", 1e-6, "ms", 1e-3, "s", 1.0, "m", 60.0, "h", 3600.0,
 			"d", 86_400.0);
 
@@ -24,7 +26,9 @@ public record Directive(Line line, List<String> words) {
 		List<String> words = new ArrayList<>();
 		StringBuilder word = new StringBuilder();
 		char quote = 0;
-		for (char next : (line.text() + " ").toCharArray()) {
+		// A placeholder such as <first host> is one word.
+		String text = line.text().contains("<") ? PLACEHOLDER.matcher(line.text()).replaceAll((found) -> found.group().replace(' ', '-')) : line.text();
+		for (char next : (text + " ").toCharArray()) {
 			if (quote != 0 ? next == quote : next == '"' || next == '\'') {
 				quote = (quote != 0) ? 0 : next;
 			}

@@ -223,7 +223,11 @@ public final class Proxy {
 	public boolean isRoleBlind() {
 		return !checksHttp()
 				|| this.servers.stream().anyMatch((server) -> !server.has("check") && !server.has("disabled"))
-				|| (path() == RestPath.EVERY_MEMBER && !expectsBody());
+				|| (path() == RestPath.EVERY_MEMBER && !(expectsBody() && expectsARole()));
+	}
+
+	private boolean expectsARole() {
+		return String.join(" ", get("http-check expect").words()).matches("(?i).*(role|primary|master|leader|replica|location).*");
 	}
 
 	public boolean checksDatabasePort(Server server) {

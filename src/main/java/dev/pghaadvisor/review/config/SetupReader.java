@@ -72,6 +72,7 @@ public final class SetupReader {
 	 */
 	public SetupReader(List<Upload> uploads) {
 		List<Passage> compose = new ArrayList<>();
+List<Passage> between = new ArrayList<>();
 		for (Upload upload : uploads) {
 			List<Passage> all = Paste.split(upload);
 			if (upload.name().endsWith(".env")
@@ -98,6 +99,10 @@ public final class SetupReader {
 						// The rest of that file is read.
 						note("note.skipped", one.first());
 					}
+					else if (one.kind() == Passage.Kind.UNKNOWN) {
+						between.add(one);
+						note("note.skipped", one.first());
+					}
 					else if (one.kind() != Passage.Kind.COMPOSE) {
 						read(one);
 					}
@@ -112,6 +117,11 @@ public final class SetupReader {
 		}
 		// Services refer to the other files.
 		compose.forEach(this::read);
+		// Tutorials name a file again when they explain it.
+		Set<String> known = this.recognised.stream().map((one) -> one.file() + " " + one.kind()).collect(Collectors.toSet());
+		between.stream()
+			.filter((one) -> Topic.of(one).filter((topic) -> known.contains(one.first().file() + " " + topic.name().toLowerCase(Locale.ROOT))).isEmpty())
+			.forEach(this::missed);
 		this.skips.forEach((file, count) -> {
 			if (count > MOST_SKIPS) {
 				this.notes.add(Message.of("note.skipped-more", file, count - MOST_SKIPS));

@@ -3,6 +3,7 @@ package dev.pghaadvisor.review.path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
@@ -86,9 +87,9 @@ record Listener(List<Address> binds, Line line, boolean certain, Set<String> for
 		return !bind.isIp() || !target.isIp() || bind.host().equals(target.host());
 	}
 
-	/** No host has an address in 0.0.0.0/8 (RFC 1122). */
+	/** No host has an address in 0.0.0.0/8 (RFC 1122), or an octet above 255. */
 	private static boolean isUnusable(Address bind) {
-		return bind.isIp() && bind.host().startsWith("0.");
+		return bind.isIp() && (bind.host().startsWith("0.") || Stream.of(bind.host().split("[.]")).anyMatch((octet) -> Integer.parseInt(octet) > 255));
 	}
 
 	/** Returns whether the two couldn't both listen on one host. */

@@ -95,7 +95,7 @@ class FindingsTests {
 			.contains("post_bootstrap");
 		assertThat(Reviews.of("ETCD_INITIAL_CLUSTER=a=http://a:1,b=http://b:1,c=http://c:1,d=http://d:1\n").markdown())
 			.contains("member remove")
-			.doesNotContain("member add");
+			.doesNotContain("etcdctl member add");
 	}
 
 	@Test

@@ -201,7 +201,7 @@ final class Dcs {
 		}
 		if (this.files.isEmpty() || file.usesEtcdProxy() || this.setup.vips().contains(endpoint.host())
 				|| this.setup.haproxy().stream().anyMatch((haproxy) -> haproxy.binds(endpoint.port()))) {
-			return likeOthers(link, file, other, endpoint).assuming(Need.ETCD);
+			return likeOthers(link, file, other, endpoint).assuming(this.etcd ? Need.ETCD : Need.DCS_SERVERS);
 		}
 		if (there.isEmpty()) {
 			return (endpoint.isLoopback() || this.size == 0 || !endpoint.isIp()) ? link.assuming(Need.ADDRESSES) : link

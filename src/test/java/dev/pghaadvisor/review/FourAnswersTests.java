@@ -39,13 +39,17 @@ class FourAnswersTests {
 				Arguments.of("custom health check", Reply.UNKNOWN,
 						PATRONI + HAPROXY.replace("httpchk GET /primary",
 								"tcp-check\n  tcp-check expect string primary\n  tcp-check connect")),
+				Arguments.of("Writes resume", Reply.YES, PATRONI + HAPROXY.replaceAll("10.4.0.(\\d)", "<db$1 IP>")),
+				Arguments.of("Writes resume", Reply.YES, PATRONI + HAPROXY + "$ less haproxy.cfg\nport = 5000 is for writes\n"),
+				Arguments.of("writes to replicas", Reply.NO, PATRONI + HAPROXY.replace("/primary", "/health\n  http-check expect string running")),
+				Arguments.of("Nothing listens", Reply.NO, PATRONI.replace("0.0.0.0:5432", "10.4.0.286:5432").replace("10.4.0.1:5432", "db1:5432") + HAPROXY),
 				Arguments.of("expects HTTP", Reply.NO, PATRONI + "defaults\n  mode http\n" + HAPROXY),
 				Arguments.of("Writes resume", Reply.YES,
 						PATRONI + HAPROXY.replaceAll("(?s) server db1.*",
 								" server-template db 3 pg.internal:5432 check port 8008\n")),
 				Arguments.of("couldn’t be read", Reply.UNKNOWN, PATRONI + HAPROXY.replace("5000", "{{ port }}")),
 				Arguments.of("poolers", Reply.UNKNOWN, Reviews.members(PATRONI)
-						+ "listen writes\nserver a 10.4.1.1:6432 check\nserver b 10.4.1.2:6432 check\n[databases]\n* = host=primary.consul\n"),
+						+ "listen writes\nbind :5000\nserver a 10.4.1.1:6432 check\nserver b 10.4.1.2:6432 check\n[databases]\n* = host=primary.consul\n"),
 				Arguments.of("vip-manager", Reply.NO, PATRONI
 						+ "$ cat vip-manager.yml\nip: 10.4.0.50\ntrigger-key: /service/other/leader\ntrigger-value: db1\n"));
 	}

@@ -45,8 +45,9 @@ final class FewerHosts {
 		var reason = plan.advice().settings().reason(Footprint.CHOICE.id());
 		Message same = Message.of(OtherSite.of(plan).isPresent() ? "fewer-hosts.site" : "fewer-hosts", hosts,
 				Double.valueOf(percent));
-		return reason.rule().equals(BestSize.RULE) ? same : same.then(Message.of("fewer-hosts.reason", plan.hosts().size()))
-			.then(new Message("rule." + reason.rule() + ".because", List.of(), reason.because()));
+		return reason.rule().equals(BestSize.RULE) ? same
+				: same.then(Message.of("fewer-hosts.reason", plan.hosts().size()))
+					.then(new Message("rule." + reason.rule() + ".because", List.of(), reason.because()));
 	}
 
 	private static Optional<Map<String, String>> answers(ClusterPlan plan, HostsAvailable limit) {

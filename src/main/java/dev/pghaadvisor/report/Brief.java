@@ -57,11 +57,12 @@ public record Brief(ReportView view) {
 	 */
 	public List<Message> why() {
 		String strongest = this.view.why();
-		return Stream.concat(Stream.of(Message.plain(strongest)),
-				pros().stream()
-					.filter((reason) -> !this.view.margin().isEmpty() && !strongest.contains(reason.because()))
-					.map(Reason::reason)
-					.limit((this.view.facts().suggested() || !this.view.decision().unmet().isEmpty()) ? 0 : 1))
+		return Stream
+			.concat(Stream.of(Message.plain(strongest)),
+					pros().stream()
+						.filter((reason) -> !this.view.margin().isEmpty() && !strongest.contains(reason.because()))
+						.map(Reason::reason)
+						.limit((this.view.facts().suggested() || !this.view.decision().unmet().isEmpty()) ? 0 : 1))
 			.toList();
 	}
 

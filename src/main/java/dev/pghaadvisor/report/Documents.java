@@ -58,7 +58,8 @@ final class Documents {
 	 */
 	byte[] html(ReportView view, boolean details) {
 		return this.pages
-			.process("report/standalone", new Context(Locale.ENGLISH, Map.of("view", view, "css", this.css, "withoutDetails", !details)))
+			.process("report/standalone",
+					new Context(Locale.ENGLISH, Map.of("view", view, "css", this.css, "withoutDetails", !details)))
 			.getBytes(StandardCharsets.UTF_8);
 	}
 

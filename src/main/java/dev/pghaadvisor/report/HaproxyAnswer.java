@@ -91,7 +91,8 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 			return (others - own < NOTICEABLE_SECONDS) ? Message.of("haproxy.speed.same")
 					: Message.of("haproxy.speed.gains", others - own);
 		}
-		return (own - others < NOTICEABLE_SECONDS) ? Message.NONE : Message.of("haproxy.speed.would-gain", own - others);
+		return (own - others < NOTICEABLE_SECONDS) ? Message.NONE
+				: Message.of("haproxy.speed.would-gain", own - others);
 	}
 
 	private static List<Flip> flips(Recommendation recommendation, Shape shape) {

@@ -92,8 +92,8 @@ public final class ReportWriter {
 		this.turns.acquireUninterruptibly();
 		try {
 			ReportView view = view(recommendation, CoverPage.EMPTY, change);
-			return Components.bundle(plan,
-					plan.shape().platform().smallZip() ? Map.of("report.html", this.documents.html(view, false)) : documents(view));
+			return Components.bundle(plan, plan.shape().platform().smallZip()
+					? Map.of("report.html", this.documents.html(view, false)) : documents(view));
 		}
 		finally {
 			this.turns.release();

@@ -23,7 +23,8 @@ class DecisionRecordTests {
 
 	@Test
 	void statesTheTradeOffAndListsCounterargumentsSeparately() {
-		assertThat(record(WRITER.view(Recommendations.simple()))).contains("**You don't need HAProxy.** Keepalived checks");
+		assertThat(record(WRITER.view(Recommendations.simple())))
+			.contains("**You don't need HAProxy.** Keepalived checks");
 		Map<String, String> large = Recommendations
 			.answers("criticality=internal&failover-errors=tolerated&workload=large");
 		String record = record(WRITER.view(Recommendations.ADVISOR.consult(large, Map.of())));

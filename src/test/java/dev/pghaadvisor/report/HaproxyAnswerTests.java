@@ -70,7 +70,8 @@ class HaproxyAnswerTests {
 	void theAnswerOnlyClaimsASpeedThatTheForecastsShow() {
 		assertThat(view(Map.of(), Map.of()).decision().haproxy().effect().english())
 			.endsWith("It doesn't make the failover faster.");
-		assertThat(view(Map.of("network", "aws", "routing", "advanced"), Map.of()).decision().haproxy().effect().english())
+		assertThat(
+				view(Map.of("network", "aws", "routing", "advanced"), Map.of()).decision().haproxy().effect().english())
 			.containsPattern("shortens a failover by \\d+ s");
 		assertThat(view(Map.of("network", "aws"), Map.of()).decision().haproxy().flips())
 			.noneMatch((flip) -> "routed".equals(flip.answers().get("network")));

@@ -179,8 +179,9 @@ class HeadlineTests {
 	void bothDesignsAreComparedOnTheSameRows() {
 		ReportView view = WRITER.view(ADVISOR.consult(Map.of("criticality", "revenue", "hosts", "three"), Map.of()));
 		assertThat(view.comparison()).extracting(ReportView.Contrast::about)
-			.containsExactly("Write outage if the leader's host fails", "A query that waits for a dead leader", "Reading from replicas",
-"The entry point, if a database host fails", "Planned switchover", "To operate");
+			.containsExactly("Write outage if the leader's host fails", "A query that waits for a dead leader",
+					"Reading from replicas", "The entry point, if a database host fails", "Planned switchover",
+					"To operate");
 		assertThat(view.comparison()).allSatisfy((row) -> assertThat(row.cells()).hasSize(2));
 		assertThat(view.sides()).allSatisfy((side) -> assertThat(side.doesNotSurvive())
 			.anyMatch((failure) -> failure.startsWith("Two hosts failing together")));

@@ -71,7 +71,8 @@ class StoredSchemasTests {
 		assertThat(view.schema()).isEqualTo(Integer.parseInt(schema));
 		assertThat(HtmlUtils.htmlUnescape(new String(this.writer.html(view), StandardCharsets.UTF_8))).contains(
 				view.headline(), view.warnings().get(0).message(),
-				view.inOnePiece() ? view.sizes().get(0).name() : "report-details.md", view.machines().get(0).name(), "<svg");
+				view.inOnePiece() ? view.sizes().get(0).name() : "report-details.md", view.machines().get(0).name(),
+				"<svg");
 		assertThat(view.brief().drawing().tiers()).isNotEmpty();
 		assertThat(view.tiles()).hasSize(schema.equals("3") ? 0 : (view.schema() < 11) ? 4 : 6);
 	}

@@ -32,8 +32,8 @@ class ComparePageTests {
 	@Test
 	void comparesFailureScenariosForAnyTwoPresets() {
 		assertThat(this.mvc.get().uri("/compare?b={b}", "read-scaling=now&derive=all")).bodyText()
-			.contains("<option value=\"derive=all\" selected=\"selected\">The defaults</option>", ">Online shop</option>",
-					"selected=\"selected\">Read scaling: Now</option>",
+			.contains("<option value=\"derive=all\" selected=\"selected\">The defaults</option>",
+					">Online shop</option>", "selected=\"selected\">Read scaling: Now</option>",
 					"id=\"if-leader_poweroff\"");
 	}
 

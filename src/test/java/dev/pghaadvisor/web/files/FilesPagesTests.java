@@ -89,7 +89,7 @@ class FilesPagesTests {
 			.hasHeader("X-Robots-Tag", "noindex, nofollow")
 			.bodyText()
 			.containsSubsequence(">Patroni</a>", ">etcd</a>", ">HAProxy</a>", ">Keepalived</a>", ">check.sh</a>",
-				">/etc/patroni/config.yml</h1>", ">Download</a>");
+					">/etc/patroni/config.yml</h1>", ">Download</a>");
 	}
 
 	@ParameterizedTest

@@ -125,7 +125,8 @@ class SafeDefaultsTests {
 			.getResponse()
 			.getHeader(HttpHeaders.LOCATION);
 		assertThat(this.mvc.get().uri(report)).bodyText()
-			.containsSubsequence("id=\"verdict\"", "<details class=\"grave\">", "You have no backups", "class=\"drawing\"");
+			.containsSubsequence("id=\"verdict\"", "<details class=\"grave\">", "You have no backups",
+					"class=\"drawing\"");
 		assertThat(this.mvc.get().uri(report + "/bundle.zip")).hasStatusOk();
 	}
 
@@ -154,7 +155,9 @@ class SafeDefaultsTests {
 
 	@Test
 	void theEvidencePageSaysThatTheLabUsesContainers() {
-		assertThat(this.mvc.get().uri("/evidence")).bodyText().contains("in containers").doesNotContain("virtual machines");
+		assertThat(this.mvc.get().uri("/evidence")).bodyText()
+			.contains("in containers")
+			.doesNotContain("virtual machines");
 	}
 
 	private String answersFile(String query) {

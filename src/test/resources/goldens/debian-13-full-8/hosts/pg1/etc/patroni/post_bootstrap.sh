@@ -3,6 +3,7 @@
 set -eu
 
 psql -X -q -v ON_ERROR_STOP=1 -d "$1" -f /etc/patroni/superuser.sql -o /dev/null
+
 # psql reads the password itself, so that the password never appears in a command line or log.
 psql -X -q -v ON_ERROR_STOP=1 -d "$1" <<'SQL'
 \set password `cat /etc/patroni/application_password`

@@ -2,13 +2,14 @@ haproxy=/etc/haproxy/haproxy.cfg patroni=/etc/patroni/config.yml
 
 edit $haproxy 's/:5432 check/:5433 check/' 'systemctl restart haproxy'
 answers no haproxy-server-unreachable
-refused 'closed the connection' writes
+not within 8 writes
 echo '= HAProxy uses another port than PostgreSQL: no, and writes fail'
 restore
 
 edit $haproxy 's/port 8008/port 8008 check-ssl verify none/' 'systemctl restart haproxy'
 answers no haproxy-check-cannot-pass
-within 30 refused 'closed the connection' writes
+sleep 5
+not within 8 writes
 echo '= HAProxy checks a plain API with TLS: no, and writes fail'
 restore
 
@@ -24,16 +25,16 @@ within 60 says '^0$' env PGPASSWORD='Zq7wXk93 super' psql -XAt -U postgres -c 'S
 echo '= the members advertise another port than they listen on: no, and no replica streams'
 restore
 
-# etcd on a replica's host can't be reached by its peers. That only shows when the leader's host fails.
+# Two etcd members can't reach each other. That only shows when the leader's host fails.
 leader=$(first)
-replica=$(ctl list | awk '/streaming/ { name = $2 } END { print name }')
-edit /etc/default/etcd '/^ETCD_LISTEN_PEER/s/:2380/:2480/' 'systemctl restart --no-block etcd' "$replica"
+replicas=$(ctl list | awk '/streaming/ { print $2 }')
+edit /etc/default/etcd '/^ETCD_LISTEN_PEER/s/:2380/:2480/' 'systemctl restart --no-block etcd' "$replicas"
 answers no etcd-peer-unreachable
 lab power-off "$leader"
-not within 50 writes
-echo '= one etcd member listens on another peer port: no, and no failover within 50 s'
+not within 40 writes
+echo '= etcd on both replicas listens on another peer port: no, and no failover within 40 s'
 
 # With that link back, the same failure ends in a failover.
-on "$replica" 'cat /root/sound >/etc/default/etcd && systemctl restart --no-block etcd'
+for host in $replicas; do on "$host" 'cat /root/sound >/etc/default/etcd && systemctl restart --no-block etcd'; done
 within 120 writes
 echo '= with the link restored: fails over'

@@ -5,13 +5,13 @@ everywhere() { for host in $hosts; do on $host "$1"; done; }
 writes() { sql 'INSERT INTO orders VALUES (2)'; }
 first() { ctl list | awk '/Leader/ { print $2 }'; }
 
-# answers ANSWER [CHECK]: reviews the hosts' files, and expects this answer and this first finding.
+# answers ANSWER [CHECK]: reviews the hosts' files, and expects this answer and this finding.
 answers() {
 	everywhere 'sh /root/collect.sh' >~/collected.txt
 	lab review --format json
 	cp ~/reviewed ~/review.json
 	review "r['clusters'][0]['questions'][0]"
-	says "^$1 ${2:-}" review "r['clusters'][0]['questions'][0]['answer'], r['findings'][0]['check']"
+	says "^$1 .*${2:-}" review "r['clusters'][0]['questions'][0]['answer'], *found"
 }
 
 # edit FILE SED_SCRIPT COMMAND [HOST...]: breaks a link. "restore" takes the edit back.

@@ -382,6 +382,8 @@ final class Dcs {
 					: link.unknown(this.etcd ? Need.ETCD_LIST : Need.DCS_SERVERS);
 		}
 		long spare = this.size - Math.max(least, this.servers.stream().filter(isLost).count()) - (this.size / 2 + 1);
+		// Two members can work together if just one of them reaches the other.
+		boolean alone = this.peers.values().stream().filter(Link::isFaulty).count() < 2;
 		return (spare < 0) ? link.broken("majority", line)
 				: this.servers.stream()
 					.filter(isLost.negate())
@@ -390,6 +392,7 @@ final class Dcs {
 					.skip(spare)
 					.findFirst()
 					.filter((weakest) -> weakest.state() != State.SOUND)
+					.map((weakest) -> alone ? weakest.atWorst(State.DOUBTFUL, Need.ETCD_LIST) : weakest)
 					.orElse(link);
 	}
 

@@ -25,12 +25,14 @@ public record Picture(List<Path> paths, List<Host> hosts) {
 	}
 
 	/**
-	 * @param targets each host or port, with the state of the weakest link to it */
+	 * @param targets each host or port, with the state of the weakest link to it
+	 */
 	public record Stop(Message title, State state, Map<String, State> targets) {
 	}
 
 	/**
-	 * @param runs the programs that the files place on it */
+	 * @param runs the programs that the files place on it
+	 */
 	public record Host(String name, List<Message> runs, State state, Message outcome) {
 	}
 

@@ -172,7 +172,8 @@ final class EtcdChecks {
 							.anyMatch((endpoint) -> !endpoint.isLoopback()))) {
 				// With a usable URL beside it, Patroni only loses time on the other.
 				boolean usable = urls.addresses().stream().anyMatch((url) -> !url.isLoopback() && !url.isWildcard());
-				verdict.found(usable ? Severity.HYGIENE : Severity.OUTAGE, urls.line(), write(file, "advertise-client-urls", "<this member's URL>"));
+				verdict.found(usable ? Severity.HYGIENE : Severity.OUTAGE, urls.line(),
+						write(file, "advertise-client-urls", "<this member's URL>"));
 			}
 		}
 	}

@@ -108,7 +108,8 @@ final class FailoverChecks {
 				Need.SHOW_CONFIG);
 		if (!shared.timers().reachTheMinimums() || (known && !shared.timers().fitTheTtl())) {
 			PatroniTimers fitted = fitted(shared.timers());
-			verdict.found(setup.versions().isBefore("patroni", 3, 2) ? Severity.OUTAGE : Severity.HYGIENE, Impact.INTENT, shared.at("ttl").or(shared.at("retry_timeout")).or(shared.at("loop_wait")).line(),
+			verdict.found(setup.versions().isBefore("patroni", 3, 2) ? Severity.OUTAGE : Severity.HYGIENE,
+					Impact.INTENT, shared.at("ttl").or(shared.at("retry_timeout")).or(shared.at("loop_wait")).line(),
 					"ttl: %d\nloop_wait: %d\nretry_timeout: %d".formatted(fitted.ttl(), fitted.loopWait(),
 							fitted.retryTimeout()));
 			if (fitted.retryTimeout() < shared.timers().retryTimeout()) {

@@ -42,7 +42,8 @@ final class LinkChecks {
 	}
 
 	/**
-	 * @param need the input without which there is no link to follow */
+	 * @param need the input without which there is no link to follow
+	 */
 	private static ConfigCheck check(String id, Remedy remedy, String source, Need need, String corrected) {
 		return new ConfigCheck(id, Severity.OUTAGE, Impact.NO_WRITES, remedy, source, (setup, verdict) -> {
 			verdict.follow(corrected);

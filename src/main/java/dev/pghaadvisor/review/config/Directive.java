@@ -27,7 +27,8 @@ public record Directive(Line line, List<String> words) {
 		StringBuilder word = new StringBuilder();
 		char quote = 0;
 		// A placeholder such as <first host> is one word.
-		String text = line.text().contains("<") ? PLACEHOLDER.matcher(line.text()).replaceAll((found) -> found.group().replace(' ', '-')) : line.text();
+		String text = line.text().contains("<")
+				? PLACEHOLDER.matcher(line.text()).replaceAll((found) -> found.group().replace(' ', '-')) : line.text();
 		for (char next : (text + " ").toCharArray()) {
 			if (quote != 0 ? next == quote : next == '"' || next == '\'') {
 				quote = (quote != 0) ? 0 : next;

@@ -227,7 +227,8 @@ public final class Proxy {
 	}
 
 	private boolean expectsARole() {
-		return String.join(" ", get("http-check expect").words()).matches("(?i).*(role|primary|master|leader|replica|location).*");
+		return String.join(" ", get("http-check expect").words())
+			.matches("(?i).*(role|primary|master|leader|replica|location).*");
 	}
 
 	public boolean checksDatabasePort(Server server) {

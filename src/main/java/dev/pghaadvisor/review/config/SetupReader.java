@@ -72,7 +72,7 @@ public final class SetupReader {
 	 */
 	public SetupReader(List<Upload> uploads) {
 		List<Passage> compose = new ArrayList<>();
-List<Passage> between = new ArrayList<>();
+		List<Passage> between = new ArrayList<>();
 		for (Upload upload : uploads) {
 			List<Passage> all = Paste.split(upload);
 			if (upload.name().endsWith(".env")
@@ -118,9 +118,13 @@ List<Passage> between = new ArrayList<>();
 		// Services refer to the other files.
 		compose.forEach(this::read);
 		// Tutorials name a file again when they explain it.
-		Set<String> known = this.recognised.stream().map((one) -> one.file() + " " + one.kind()).collect(Collectors.toSet());
+		Set<String> known = this.recognised.stream()
+			.map((one) -> one.file() + " " + one.kind())
+			.collect(Collectors.toSet());
 		between.stream()
-			.filter((one) -> Topic.of(one).filter((topic) -> known.contains(one.first().file() + " " + topic.name().toLowerCase(Locale.ROOT))).isEmpty())
+			.filter((one) -> Topic.of(one)
+				.filter((topic) -> known.contains(one.first().file() + " " + topic.name().toLowerCase(Locale.ROOT)))
+				.isEmpty())
 			.forEach(this::missed);
 		this.skips.forEach((file, count) -> {
 			if (count > MOST_SKIPS) {

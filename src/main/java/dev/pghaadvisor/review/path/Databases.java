@@ -34,7 +34,8 @@ record Databases(Setup setup, Members members, Logins logins) {
 	}
 
 	/**
-	 * @param sources the addresses that the connection can come from */
+	 * @param sources the addresses that the connection can come from
+	 */
 	List<Link> reach(Link link, Member member, Address target, List<Address> sources) {
 		Listener postgresql = member.postgresql(this.setup.vips());
 		Optional<Pooler> pooler = pooler(member);

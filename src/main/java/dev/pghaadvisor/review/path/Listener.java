@@ -89,7 +89,8 @@ record Listener(List<Address> binds, Line line, boolean certain, Set<String> for
 
 	/** No host has an address in 0.0.0.0/8 (RFC 1122), or an octet above 255. */
 	private static boolean isUnusable(Address bind) {
-		return bind.isIp() && (bind.host().startsWith("0.") || Stream.of(bind.host().split("[.]")).anyMatch((octet) -> Integer.parseInt(octet) > 255));
+		return bind.isIp() && (bind.host().startsWith("0.")
+				|| Stream.of(bind.host().split("[.]")).anyMatch((octet) -> Integer.parseInt(octet) > 255));
 	}
 
 	/** Returns whether the two couldn't both listen on one host. */

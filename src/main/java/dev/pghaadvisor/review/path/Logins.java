@@ -153,7 +153,8 @@ final class Logins {
 	}
 
 	/**
-	 * @param who what tells this login from the others with the same source */
+	 * @param who what tells this login from the others with the same source
+	 */
 	private Optional<HbaLine> first(Entry rules, Address source, boolean tls, Object who, Predicate<HbaLine> concerns) {
 		return this.decisions.computeIfAbsent(List.of(rules.line(), source.host(), tls, who), (key) -> {
 			List<HbaLine> rejects = new ArrayList<>();

@@ -1,4 +1,4 @@
-"""Compares quorum commit with commits that don't wait, on one cluster. src/test/resources/records/benchmark.md describes the method."""
+"""Compares quorum commit with commits that don't wait, on one cluster. records/benchmark.md has the method."""
 
 import os
 import re

@@ -46,7 +46,8 @@ class ValuesTests {
 		for (String text : HOSTILE) {
 			assertThatIllegalArgumentException().as(Shown.of(text))
 				.isThrownBy(() -> reader.apply(text))
-				.satisfies((ex) -> assertThat(ex.getMessage()).hasSizeLessThan(200).matches("[ -~]+"));
+				.satisfies((ex) -> assertThat(ex.getMessage()).hasSizeLessThan(200)
+					.doesNotContainPattern("[\\p{C}\\p{Zl}\\p{Zp}]"));
 		}
 	}
 

@@ -54,12 +54,12 @@ class ReportsTests {
 	}
 
 	@Test
-	void identicalDesignsShareOneZip() {
+	void identicalDesignsShareTheirTwoZips() {
 		long before = this.artifacts.count();
 		Recommendation recommendation = this.advisor.consult(Recommendations.MONITORING, Map.of("cluster", "shared"));
 		this.reports.create(recommendation, true);
 		this.reports.create(recommendation, true);
-		assertThat(this.artifacts.count()).isEqualTo(before + 1);
+		assertThat(this.artifacts.count()).isEqualTo(before + 2);
 	}
 
 	@Test

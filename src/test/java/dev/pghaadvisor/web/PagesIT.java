@@ -104,7 +104,7 @@ class PagesIT extends BrowserTest {
 			page.locator("#verdict").waitFor();
 		}).andThen(PagesIT::openDetails));
 		pages.put("file-error", at("/change").andThen((page) -> {
-			page.locator("#file").setInputFiles(new FilePayload("answers.yaml", "text/yaml", "answers: [".getBytes()));
+			page.locator("#saved").setInputFiles(new FilePayload("answers.yaml", "text/yaml", "answers: [".getBytes()));
 			page.getByText("Open it in the wizard").click();
 			page.waitForLoadState();
 		}));

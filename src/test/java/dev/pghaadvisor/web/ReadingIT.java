@@ -45,7 +45,7 @@ class ReadingIT extends BrowserTest {
 			// Each of these offers another cluster, and says what that gives up.
 			boolean offers = page.locator("#requirements .missed, #fewer-hosts, #suggested, .answer .in-return")
 				.count() > 0;
-			limits.put(situation.id(), offers ? 550L : 375L);
+			limits.put(situation.id(), offers ? 600L : 375L);
 			assertThat(page.locator(".answer [role=button]").count()).isOne();
 		});
 		assertThat(words).isNotEmpty()

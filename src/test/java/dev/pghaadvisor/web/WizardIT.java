@@ -57,7 +57,7 @@ class WizardIT extends BrowserTest {
 		assertThat(sha256(page.request().get(page.url() + "/bundle.zip").body()))
 			.isEqualTo(sha256(Files.readAllBytes(zip)));
 		page.navigate("/change");
-		page.locator("#file").setInputFiles(bundle.resolve("answers.yaml"));
+		page.locator("#saved").setInputFiles(bundle.resolve("answers.yaml"));
 		page.getByText("Open it in the wizard").click();
 		assertThat(page.getByLabel("Cluster name").inputValue()).isEqualTo("orders");
 		assertThat(page.locator("form.inventory [name=criticality]").inputValue()).isEqualTo("lab");
@@ -188,7 +188,7 @@ class WizardIT extends BrowserTest {
 		for (boolean script : List.of(true, false)) {
 			Page page = open(desktop().setJavaScriptEnabled(script));
 			page.navigate("/change");
-			page.locator("#file")
+			page.locator("#saved")
 				.setInputFiles(new FilePayload("answers.yaml", "text/yaml",
 						"""
 								answers: {}

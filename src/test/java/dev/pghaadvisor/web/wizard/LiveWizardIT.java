@@ -266,7 +266,7 @@ class LiveWizardIT extends BrowserTest {
 		page.getByText("Update the recommendation").click();
 		assertThat(page.locator("#read-scaling-now")).isChecked();
 		assertThat(changed(page)).containsText("Full, 3 hosts");
-		assertThat(page.locator("#result")).containsText("What would change it");
+		assertThat(page.locator("#result")).containsText("You could skip it if");
 		page.locator("#routing-pooling").check();
 		page.getByText("Main questions").click();
 		assertThat(page.locator("h1")).hasText("Your situation");

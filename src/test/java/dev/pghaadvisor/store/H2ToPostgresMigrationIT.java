@@ -84,7 +84,8 @@ class H2ToPostgresMigrationIT {
 		try (Connection h2 = DriverManager.getConnection(url, "sa", "");
 				PreparedStatement artifact = h2.prepareStatement("insert into artifact values (?, ?)");
 				PreparedStatement report = h2.prepareStatement(
-						"insert into report values (?, 'none', now(), false, 'aaaa', '0.1.0', '{}', null, ?, ?)")) {
+						"insert into report (token, deletion_sha256, created, deleted, rules_version, generator_version, answers, "
+								+ "inventory, snapshot, artifact_sha256) values (?, 'none', now(), false, 'aaaa', '0.1.0', '{}', null, ?, ?)")) {
 			artifact.setString(1, Token.sha256(ZIP));
 			artifact.setBytes(2, ZIP);
 			artifact.executeUpdate();

@@ -55,7 +55,7 @@ class LiveWizardIT extends BrowserTest {
 		// Each link is clicked immediately, before the server responds.
 		for (String elsewhere : List.of("Rules", "Evidence")) {
 			page.locator("#criticality-revenue").click();
-			page.locator("header nav").getByText(elsewhere).click();
+			page.locator("header nav, footer").getByText(elsewhere).click();
 			page.locator("header nav").getByText("Questions").click();
 			page.waitForLoadState();
 			assertThat(page.locator("#criticality-revenue")).isChecked();

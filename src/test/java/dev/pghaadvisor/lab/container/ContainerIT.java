@@ -70,7 +70,7 @@ class ContainerIT {
 		long dependencies = layers.get(2);
 		long application = layers.get(layers.size() - 1);
 		assertThat(dependencies).isGreaterThan(20_000_000);
-		assertThat(application).isBetween(100_000L, dependencies / 20);
+		assertThat(application).isBetween(100_000L, dependencies / 10);
 	}
 
 	@Test

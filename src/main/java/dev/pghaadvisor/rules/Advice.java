@@ -68,6 +68,24 @@ public record Advice(Answers answers, @Nullable Design design, List<Finding> fin
 				&& !has((wanted == Design.FULL) ? Effect.ManualFailover.class : Effect.RequireFull.class);
 	}
 
+	/**
+	 * Returns this advice for a fixed layout and its settings. Blockers become warnings.
+	 * @param because reason for overriding the rules
+	 */
+	public Advice fixed(Map<String, String> given, String because) {
+		Map<String, String> values = new HashMap<>(this.settings.asMap());
+		Map<String, Finding> reasons = new HashMap<>(this.settings.reasons());
+		given.forEach((key, value) -> {
+			// The size is always treated as overridden, even if the rules agree with it.
+			if (!value.equals(values.put(key, value)) || key.equals(SIZE)) {
+				reasons.put(key, new Finding(GIVEN, new Effect.SetValue(key, value), Map.of(), because, List.of()));
+			}
+		});
+		return new Advice(this.answers, this.design, this.findings, this.nearMisses,
+				Stream.concat(this.blockers.stream(), this.warnings.stream()).toList(), List.of(),
+				new Settings(values, reasons), this.rulesVersion);
+	}
+
 	/** Returns this advice with other values for some settings. */
 	public Advice overriding(Map<String, String> values, String because) {
 		Map<String, String> all = new HashMap<>(this.settings.asMap());

@@ -31,6 +31,8 @@ public final class RuleBook {
 
 	private final Resolver resolver;
 
+	private final Map<String, WarningTraits> traits = new HashMap<>();
+
 	RuleBook(Questionnaire questionnaire, List<Rule> rules, List<Declaration> declarations, List<Preset> presets,
 			List<Situation> situations, List<RuleSource> sources, String version) {
 		this.questionnaire = questionnaire;
@@ -41,6 +43,7 @@ public final class RuleBook {
 		this.version = version;
 		this.judge = new Judge(rules);
 		this.resolver = new Resolver(declarations, rules);
+		rules.forEach((rule) -> this.traits.putIfAbsent(rule.id(), rule.traits()));
 	}
 
 	public Questionnaire questionnaire() {
@@ -123,21 +126,12 @@ public final class RuleBook {
 	 * @param because reason for overriding the rules
 	 */
 	public Advice advise(Answers answers, Design design, Failover failover, Map<String, String> given, String because) {
-		Advice asIf = advice(answers, design, failover);
-		Map<String, String> values = new HashMap<>(asIf.settings().asMap());
-		Map<String, Finding> reasons = new HashMap<>();
-		values.keySet().forEach((key) -> reasons.put(key, asIf.settings().reason(key)));
-		given.forEach((key, value) -> {
-			// The size is always treated as overridden, even if the rules agree with it.
-			if (!value.equals(values.put(key, value)) || key.equals(Advice.SIZE)) {
-				reasons.put(key,
-						new Finding(Advice.GIVEN, new Effect.SetValue(key, value), Map.of(), because, List.of()));
-			}
-		});
-		List<Finding> warnings = new ArrayList<>(asIf.blockers());
-		warnings.addAll(asIf.warnings());
-		return new Advice(answers, design, asIf.findings(), asIf.nearMisses(), List.copyOf(warnings), List.of(),
-				new Settings(values, reasons), this.version);
+		return asIf(answers, design, failover).fixed(given, because);
+	}
+
+	/** Evaluates the answers as if they led to this design. */
+	public Advice asIf(Answers answers, Design design, Failover failover) {
+		return advice(answers, design, failover);
 	}
 
 	/**
@@ -208,11 +202,7 @@ public final class RuleBook {
 
 	/** A warning that no rule file has gets no traits. */
 	public WarningTraits traits(String rule) {
-		return this.rules.stream()
-			.filter((one) -> one.id().equals(rule))
-			.map(Rule::traits)
-			.findFirst()
-			.orElse(WarningTraits.NONE);
+		return this.traits.getOrDefault(rule, WarningTraits.NONE);
 	}
 
 	Resolver resolver() {

@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 import org.thymeleaf.TemplateEngine;
+import org.thymeleaf.cache.StandardCacheManager;
 import org.thymeleaf.context.IExpressionContext;
 import org.thymeleaf.spring6.dialect.SpringStandardDialect;
 import org.thymeleaf.standard.StandardDialect;
@@ -29,6 +30,11 @@ public record TextConversion(BiFunction<Object, Locale, String> render) implemen
 			.stream()
 			.map((dialect) -> (dialect instanceof StandardDialect) ? own : dialect)
 			.collect(Collectors.toSet()));
+		// The recommendation alone overflows Thymeleaf's default of 500 parsed
+		// expressions.
+		StandardCacheManager caches = new StandardCacheManager();
+		caches.setExpressionCacheMaxSize(10_000);
+		engine.setCacheManager(caches);
 	}
 
 	@Override

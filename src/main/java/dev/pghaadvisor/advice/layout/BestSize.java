@@ -16,6 +16,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Failover;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Messages;
 
@@ -43,10 +44,12 @@ public final class BestSize {
 			return ruled;
 		}
 		String because = ruled.given().orElse(Messages.text("size.meets-more"));
+		Advice asIf = book.asIf(ruled.answers(), usual.get().nodes().design(), Failover.AUTOMATIC);
 		return Stream.of(Footprint.values())
 			.filter((size) -> size.design() == ruled.design() && size.hosts() <= limit.most())
+			.filter((size) -> !built(size, ruled).equals(Built.of(usual.get().sketch().shape())))
 			.filter((size) -> Presets.hasWitnessSite(ruled) ? size.nodes().hasWitness() : size.nodes().databases() > 2)
-			.flatMap((size) -> trial(GivenAdvice.of(book, ruled.answers(), built(size, ruled), because)).stream())
+			.flatMap((size) -> trial(GivenAdvice.ofCluster(asIf, built(size, ruled), because)).stream())
 			.filter((trial) -> trial.missed().size() < usual.get().missed().size())
 			.sorted(Comparator.comparing((Trial trial) -> trial.missed().size())
 				.thenComparing((trial) -> trial.nodes().hosts()))
@@ -73,7 +76,7 @@ public final class BestSize {
 			.flatMap((smaller) -> trial(
 					GivenAdvice.of(book, answers, built(smaller, ruled), Messages.text("size.buys-nothing"))))
 			.filter((trial) -> trial.statuses().equals(usual.statuses()) && trial.percent().equals(usual.percent()))
-			.filter((trial) -> trial.isSound() && usual.isSound())
+			.filter(Trial::isSound)
 			.map((trial) -> trial.advice().chosenBy(RULE));
 	}
 

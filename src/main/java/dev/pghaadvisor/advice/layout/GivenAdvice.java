@@ -25,7 +25,14 @@ final class GivenAdvice {
 
 	static Advice of(RuleBook book, Answers answers, Built built, String because) {
 		Nodes nodes = built.nodes();
-		return book.advise(answers, nodes.design(), nodes.failover(), settings(book, answers, built), because);
+		Advice asIf = book.asIf(answers, nodes.design(), nodes.failover());
+		return nodes.single() ? asIf.fixed(settings(book.settings(answers, nodes.design()), answers, built), because)
+				: ofCluster(asIf, built, because);
+	}
+
+	/** All sizes of a design start from the same advice, so a search only asks once. */
+	static Advice ofCluster(Advice asIf, Built built, String because) {
+		return asIf.fixed(settings(asIf.settings(), asIf.answers(), built), because);
 	}
 
 	/** One server has no entry point that a cluster could keep, and needs none. */
@@ -37,8 +44,7 @@ final class GivenAdvice {
 				: book.settings(answers, nodes.design()).value(ClientAccess.CHOICE);
 	}
 
-	private static Map<String, String> settings(RuleBook book, Answers answers, Built built) {
-		Settings ruled = book.settings(answers, built.nodes().design());
+	private static Map<String, String> settings(Settings ruled, Answers answers, Built built) {
 		Map<String, String> settings = new HashMap<>();
 		settings.put(Footprint.CHOICE.id(), built.nodes().nearest().id());
 		settings.put(ClientAccess.CHOICE.id(), built.entry().id());

@@ -17,6 +17,8 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.StandbySize;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.ConcurrentLruCache;
+
 /**
  * The names, addresses and sizes that the user provides.
  *
@@ -33,6 +35,10 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 	 */
 	private static final int COPIED_EVERYWHERE = 51;
 
+	/** An example only depends on its shape, and a search needs each one many times. */
+	private static final ConcurrentLruCache<Shape, Inventory> EXAMPLES = new ConcurrentLruCache<>(64,
+			(shape) -> parse(shape, Map.of()));
+
 	/**
 	 * @throws IllegalArgumentException if a number is out of range or a list is empty
 	 */
@@ -45,7 +51,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 
 	/** A valid inventory in the subnet reserved for documentation (RFC 5737). */
 	public static Inventory example(Shape shape) {
-		return parse(shape, Map.of());
+		return EXAMPLES.get(shape);
 	}
 
 	/**

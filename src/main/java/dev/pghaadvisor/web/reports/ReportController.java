@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
@@ -84,8 +85,8 @@ class ReportController {
 		model.addAttribute("again", again(report));
 		if (report.inventory() != null) {
 			model.addAttribute("running", JsonMapper.shared()
-				.writeValueAsString(
-						Map.of("answers", answers(report), "inventory", withLayout(report.inventory(), report))));
+				.writeValueAsString(new TreeMap<>(
+						Map.of("answers", answers(report), "inventory", withLayout(report.inventory(), report)))));
 		}
 		model.addAttribute(GivenAnswers.CURRENT, report.view().withSize(answers(report)));
 		String compareWith = GivenAnswers.link("/compare",

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs a playbook with the bundle's output plugin. No task connects to a host. */
 @Requires(Requirement.PROGRAMS)
+@Exhaustive
 class BriefOutputIT {
 
 	private Path bundle;

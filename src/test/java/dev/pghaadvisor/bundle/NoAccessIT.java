@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs every playbook with a stand-in for ssh that fails, so nothing connects. */
 @Requires({ Requirement.PROGRAMS, Requirement.SHELL })
+@Exhaustive
 class NoAccessIT {
 
 	/** Each site is one server, whose folder refuses some playbooks. */

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests how {@code prepare.sh} checks a bundle and manages its passwords. */
 @Requires(Requirement.SHELL)
+@Exhaustive
 class PrepareScriptIT {
 
 	@TempDir

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Checks over all pairs of answers that a report agrees with itself. */
+@Exhaustive
 class HeadlineTests {
 
 	private static final Advisor ADVISOR = Recommendations.ADVISOR;
@@ -151,7 +152,6 @@ class HeadlineTests {
 	}
 
 	@Test
-	@Exhaustive
 	void risksAreRankedAndEachFixRemovesItsRisk() {
 		planned().forEach((one) -> {
 			assertThat(WRITER.view(one)

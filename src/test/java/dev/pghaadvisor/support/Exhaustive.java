@@ -9,8 +9,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a slow sweep over many inputs, requests or browser states. These tests run with
- * {@code -Pexhaustive}, as in CI.
+ * Marks a slow test, such as a sweep over many inputs or a run of Ansible. These tests
+ * run with {@code -Pexhaustive}, as in CI.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.support.Command;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.LocalPostgres;
 import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.support.Requirement;
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs the import between throwaway servers. Patroni's package brings psycopg2. */
 @Requires(Requirement.PROGRAMS)
+@Exhaustive
 class ImportProgramIT {
 
 	private static final Path TESTS = Path.of("src/test/python").toAbsolutePath();

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.web.server;
 
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -14,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests the responses when the store is full. */
 @ServerTest
+@Exhaustive
 class FullStoreTests {
 
 	@Autowired

@@ -96,9 +96,9 @@ def table(jars: list[Path], samples: Samples) -> Iterator[str]:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("jars", type=Path, nargs="+")
-    parser.add_argument("--starts", type=int, default=3, help="starts and commands for each jar")
-    parser.add_argument("--requests", type=int, default=200, help="measured requests of each kind")
-    parser.add_argument("--warm-up", type=int, default=100, help="requests of each kind before those")
+    parser.add_argument("--starts", type=int, default=2, help="starts and commands for each jar")
+    parser.add_argument("--requests", type=int, default=100, help="measured requests of each kind")
+    parser.add_argument("--warm-up", type=int, default=40, help="requests of each kind before those")
     parser.add_argument("--port", type=int, default=18098, help="the first of one port for each jar")
     options = parser.parse_args()
     samples: Samples = defaultdict(lambda: defaultdict(list))

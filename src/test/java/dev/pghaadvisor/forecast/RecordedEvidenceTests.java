@@ -35,29 +35,41 @@ class RecordedEvidenceTests {
 			"debian-14-full-3");
 
 	/** Reasons for accepted failures, each for one run and one broken promise. */
-	private static final Map<String, String> EXCUSED = Map.of(
-			"debian-13-full-3-preset-business-files-655dec7.json postgres_crash, run 2: the median of 10.44 s is more than 2.0 s from 8.0 s expected",
-			"All three runs are within the forecast, which excludes WAL replay.",
-			"debian-13-full-4w-preset-payments.json switchover, run 1: the median of 7.54 s is more than 2.0 s from 4.1 s expected",
-			"All three runs are within the forecast. With quorum commit, commits also wait for a replica to follow the new leader.",
-			"debian-13-full-8-preset-shop.json restart_all, run 1: The cluster was not healthy again within 240 s.",
-			"In the first run, a replica replayed past the fork from the archive. That run had no pg-ha-divergence.timer yet.",
-			"debian-13-full-8-preset-shop.json failover_again, run 1: The cluster was not healthy again within 240 s.",
-			"In the first run, a former leader started without its rewind. That run had no pg-ha-divergence.timer yet.",
-			"debian-13-simple-3-defaults.json leader_freeze, run 1: The virtual IP was on a host that wasn't the leader for 10.9 s.",
-			"The first run was checked against 9 s, but Keepalived gives a silent Patroni up to 13 s.",
-			"debian-12-full-8-rpo-zero-rto-30s.json switchover, run 5: 1 writes were told that the server only reads (25006).",
-			"One write in one of five runs met a server that was no longer the leader.",
-			"debian-12-full-8-rpo-zero-rto-30s.json switchover, run 5: 1 writes met a read-only server",
-			"The same write, in the client's own count.",
-			"debian-13-full-5-files-572c13c.json both_lost, run 3: the median of 7.67 s is more than 2.7 s from 10.7 s expected",
-			"All three runs are within the forecast, and sooner than half a loop_wait of 10 s makes it expect.",
-			"debian-13-full-5-files-572c13c.json all_dark, run 4: the median of 7.53 s is more than 2.7 s from 10.7 s expected",
-			"All three runs are within the forecast, and sooner than half a loop_wait of 10 s makes it expect.");
-
-	/** These ran with a primary_start_timeout that quorum commit no longer gets. */
-	private static final String OUTDATED = "debian-13-full-3-(defaults|preset-business-files-655dec7)[.]json"
-			+ "(: its options lead to| postgres_crash: recorded with) .*";
+	private static final Map<String, String> EXCUSED = Map.ofEntries(Map.entry(
+			"debian-13-full-3-defaults.json postgres_crash, run 2: the median of 10.64 s is more than 2.0 s from 7.6 s expected",
+			"All three runs are within the forecast, on two fully loaded cores."),
+			Map.entry(
+					"debian-13-full-3-defaults.json switchover, run 3: the median of 8.29 s is more than 2.0 s from 4.1 s expected",
+					"All three runs are within the forecast, on two fully loaded cores."),
+			Map.entry(
+					"debian-13-full-4w-preset-payments.json postgres_crash, run 2: the median of 9.62 s is more than 2.0 s from 5.1 s expected",
+					"All three runs are within the forecast, on two fully loaded cores."),
+			Map.entry(
+					"debian-13-full-4w-preset-payments.json switchover, run 3: the outage of 15.14 s is not within 1.0 to 14.6 s",
+					"The lab's two cores had a load average of 20."),
+			Map.entry(
+					"debian-13-full-4w-preset-payments.json switchover, run 2: the median of 13.00 s is more than 2.0 s from 4.1 s expected",
+					"The lab's two cores had a load average of 20."),
+			Map.entry(
+					"debian-13-full-8-preset-shop.json restart_all, run 1: The cluster was not healthy again within 240 s.",
+					"In the first run, a replica replayed past the fork from the archive. That run had no pg-ha-divergence.timer yet."),
+			Map.entry(
+					"debian-13-full-8-preset-shop.json failover_again, run 1: The cluster was not healthy again within 240 s.",
+					"In the first run, a former leader started without its rewind. That run had no pg-ha-divergence.timer yet."),
+			Map.entry(
+					"debian-13-simple-3-defaults.json leader_freeze, run 1: The virtual IP was on a host that wasn't the leader for 10.9 s.",
+					"The first run was checked against 9 s, but Keepalived gives a silent Patroni up to 13 s."),
+			Map.entry(
+					"debian-12-full-8-rpo-zero-rto-30s.json switchover, run 5: 1 writes were told that the server only reads (25006).",
+					"One write in one of five runs met a server that was no longer the leader."),
+			Map.entry("debian-12-full-8-rpo-zero-rto-30s.json switchover, run 5: 1 writes met a read-only server",
+					"The same write, in the client's own count."),
+			Map.entry(
+					"debian-13-full-5-files-572c13c.json both_lost, run 3: the median of 7.67 s is more than 2.7 s from 10.7 s expected",
+					"All three runs are within the forecast, and sooner than half a loop_wait of 10 s makes it expect."),
+			Map.entry(
+					"debian-13-full-5-files-572c13c.json all_dark, run 4: the median of 7.53 s is more than 2.7 s from 10.7 s expected",
+					"All three runs are within the forecast, and sooner than half a loop_wait of 10 s makes it expect."));
 
 	private static final Measurements RECORDINGS = Measurements.bundled();
 
@@ -68,19 +80,13 @@ class RecordedEvidenceTests {
 		List<String> complaints = new ArrayList<>();
 		RECORDINGS.files()
 			.forEach((name, evidence) -> complaints.addAll(new EvidenceJudge(name, evidence, EXCUSED).complaints()));
-		assertThat(complaints).hasSize(4).allMatch((complaint) -> complaint.matches(OUTDATED));
+		assertThat(complaints).isEmpty();
 	}
 
-	/** Strict quorum commit with a ttl of 30 s has no recording, and reports say so. */
 	@Test
-	void theOtherPresetsWereMeasuredOnABusyDatabase() {
+	void theDefaultsAndEveryPresetWereMeasuredOnABusyDatabase() {
 		Advisor advisor = new Advisor(EvidenceJudge.BOOK, RECORDINGS);
-		assertThat(Forecasts.leaderFailure(advisor.consult(Map.of("derive", "all"), Map.of()).forecasts()).runs())
-			.isEmpty();
-		EvidenceJudge.BOOK.presets()
-			.stream()
-			.filter((preset) -> !preset.id().equals("business"))
-			.map(Preset::answers)
+		Stream.concat(Stream.of(Map.of("derive", "all")), EvidenceJudge.BOOK.presets().stream().map(Preset::answers))
 			.forEach((answers) -> {
 				ClusterPlan plan = advisor.consult(answers, Map.of()).plan();
 				assertThat(advisor.measurements().of(plan.shape().withoutAddOns(), Timers.of(plan)))

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,6 +17,7 @@ import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.forecast.Requirement;
+import dev.pghaadvisor.forecast.Requirements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Built;
@@ -61,7 +63,10 @@ record TradeOffs(RuleBook book, Evaluation now, ClusterPlan plan, Trials trials)
 			.collect(Collectors.toSet());
 		new TreeSet<>(then.trial().statuses().keySet()).stream()
 			.filter((question) -> !then.trial().meets(question) && !unmet.contains(question))
-			.forEach((question) -> costs.add(Message.of("trade.requirement", Message.of("requirement." + question))));
+			.forEach((question) -> costs.add(unmet(question, after)));
+		if (unmet.contains("hosts") && changes("second-site", after)) {
+			costs.add(Message.of("trade.beyond-limit"));
+		}
 		if (after.shape().single() && !this.plan.shape().single()) {
 			costs.add(Message.of("trade.failover"));
 		}
@@ -83,6 +88,27 @@ record TradeOffs(RuleBook book, Evaluation now, ClusterPlan plan, Trials trials)
 			.filter((one) -> !known.contains(one.rule()))
 			.forEach((one) -> costs.add(one.headline()));
 		return costs.stream().distinct().toList();
+	}
+
+	/**
+	 * A change that sets a target and misses it would seem to contradict itself without
+	 * the reason.
+	 */
+	private Message unmet(String question, ClusterPlan after) {
+		if (changes(question, after)) {
+			return Requirements.of(after)
+				.stream()
+				.filter((one) -> one.question().equals(question))
+				.findFirst()
+				.orElseThrow()
+				.reason();
+		}
+		return Message.of("trade.requirement", Message.of("requirement." + question));
+	}
+
+	private boolean changes(String question, ClusterPlan after) {
+		return !Objects.equals(after.advice().answers().options().get(question),
+				this.plan.advice().answers().options().get(question));
 	}
 
 	private List<Message> figures(ClusterPlan after, List<Forecast> forecasts) {

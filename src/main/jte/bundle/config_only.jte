@@ -21,6 +21,8 @@ ${""}
 @endfor
 
 
+@template.bundle.example_hosts(cluster = cluster)
+
 @template.bundle.unmet(cluster = cluster)
 @template.bundle.design_files(cluster = cluster)
 
@@ -49,7 +51,7 @@ scp -rp hosts/${host.name()} ${host.address()}:
 
 ## 2. Install the packages and files
 
-Run all commands on the hosts as root.${el ? "" : " The hosts must be new, with no PostgreSQL or etcd on them."}
+Run all commands on the hosts as root.${el ? "" : " The hosts must be new, with no PostgreSQL or etcd on them."} The database and its WAL share `${el ? "/var/lib/pgsql" : "/var/lib/postgresql"}`, so give that file system the space that the report lists for both.
 
 @template.bundle.config_repositories(cluster = cluster)
 
@@ -223,3 +225,5 @@ Add these timeouts to libpq's connection strings. Otherwise a session can hang l
 @if(el && cluster.plan().postgres().settings().stream().anyMatch((setting) -> setting.name().equals("shared_preload_libraries")))
 - Install the packages for `${cluster.plan().postgres().value("shared_preload_libraries")}` before you start Patroni.
 @endif
+${""}
+PG HA Advisor ${dev.pghaadvisor.text.Release.NAME} generated these files.

@@ -20,6 +20,8 @@
 @endfor
 
 
+@template.bundle.example_hosts(cluster = cluster)
+
 @if(cluster.single())
 **There is no automatic failover.** If ${cluster.firstDatabase()} fails, the database is down until ${cluster.hasStandbyServer() ? "you promote the second server" : "you repair or restore it"}. You can [get automatic failover](OPERATIONS.md#get-automatic-failover) later.
 

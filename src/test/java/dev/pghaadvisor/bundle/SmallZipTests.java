@@ -24,6 +24,7 @@ import dev.pghaadvisor.review.paste.Upload;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.text.Message;
+import dev.pghaadvisor.text.Release;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -65,6 +66,12 @@ class SmallZipTests {
 			.filter((line) -> line.matches(" *\\w+:.*"))
 			.map((line) -> line.strip().split(":")[0]))
 			.startsWith("scope", "namespace", "name", "bootstrap", "dcs", "ttl");
+	}
+
+	@Test
+	void theReadmeNamesItsReleaseAndMarksExampleAddresses() {
+		assertThat(WRITER.bundle(small(consult("criticality", "lab"))).file("README.md").text())
+			.contains("These addresses are examples", Release.NAME);
 	}
 
 	@Test

@@ -95,15 +95,15 @@ record TradeOffs(RuleBook book, Evaluation now, ClusterPlan plan, Trials trials)
 	 * the reason.
 	 */
 	private Message unmet(String question, ClusterPlan after) {
-		if (changes(question, after)) {
-			return Requirements.of(after)
-				.stream()
-				.filter((one) -> one.question().equals(question))
-				.findFirst()
-				.orElseThrow()
-				.reason();
+		Message unmet = Message.of("trade.requirement", Message.of("requirement." + question));
+		if (!changes(question, after)) {
+			return unmet;
 		}
-		return Message.of("trade.requirement", Message.of("requirement." + question));
+		return Requirements.of(after)
+			.stream()
+			.filter((one) -> one.question().equals(question))
+			.map(Requirement::reason)
+			.reduce(unmet, Message::then);
 	}
 
 	private boolean changes(String question, ClusterPlan after) {

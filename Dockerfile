@@ -23,7 +23,8 @@ RUN apt-get update \
 	&& useradd --uid 10001 --gid advisor --no-create-home --home-dir /nonexistent --shell /usr/sbin/nologin advisor \
 	&& install -d -o advisor -g advisor -m 0700 /data
 WORKDIR /application
-# Layers that change least come first, so that updates are small.
+# Layers that change least come first, so that updates are small. Java's AOT cache would save a third of the
+# start's work, but add 130 MB to every update.
 COPY --from=build /build/layers/dependencies/ ./
 COPY --from=build /build/layers/snapshot-dependencies/ ./
 COPY --from=build /build/layers/application/ ./

@@ -6,6 +6,7 @@ import gzip
 import hashlib
 import io
 import json
+import random
 import re
 import sys
 import zipfile
@@ -69,14 +70,16 @@ def main() -> int:
     parser.add_argument("new", type=Path)
     parser.add_argument("recorded", type=Path, nargs="*", help="JSON files with further requests")
     parser.add_argument("--port", type=int, default=18098, help="this port and the next are used")
-    parser.add_argument("--every", type=int, default=1, metavar="N", help="send only every Nth request")
+    parser.add_argument("--every", type=int, default=1, metavar="N", help="send only one request in N")
     options = parser.parse_args()
     folder = OUTPUT / hashlib.sha256(options.old.read_bytes()).hexdigest()[:16]
     # The run is too short for the optimising compiler to pay off.
     java = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
     with serving(options.old, options.port, java) as old, serving(options.new, options.port + 1, java) as new:
         requests = [*cases.generated(old), *(one for file in options.recorded for one in cases.recorded(file))]
-        requests = list({repr(request): request for request in requests}.values())[:: options.every]
+        requests = list({repr(request): request for request in requests}.values())
+        # The kinds of request take turns, so a fixed stride could skip a whole kind.
+        requests = random.Random(1).sample(requests, len(requests) // options.every)
         different = 0
         for request in requests:
             if lines := differences(answer(old, request, folder), readable(new.send(request))):

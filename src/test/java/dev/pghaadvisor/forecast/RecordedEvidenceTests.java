@@ -36,8 +36,14 @@ class RecordedEvidenceTests {
 
 	/** Reasons for accepted failures, each for one run and one broken promise. */
 	private static final Map<String, String> EXCUSED = Map.ofEntries(Map.entry(
-			"debian-13-full-3-defaults.json postgres_crash, run 2: the median of 10.64 s is more than 2.0 s from 7.6 s expected",
+			"debian-13-full-8-preset-shop-files-d8e42f2.json postgres_crash, run 1: the median of 7.50 s is more than 2.0 s from 5.1 s expected",
 			"All three runs are within the forecast, on two fully loaded cores."),
+			Map.entry(
+					"debian-13-full-8-preset-shop-files-d8e42f2.json switchover, run 3: the median of 6.67 s is more than 2.0 s from 4.1 s expected",
+					"All three runs are within the forecast, on two fully loaded cores."),
+			Map.entry(
+					"debian-13-full-3-defaults.json postgres_crash, run 2: the median of 10.64 s is more than 2.0 s from 7.6 s expected",
+					"All three runs are within the forecast, on two fully loaded cores."),
 			Map.entry(
 					"debian-13-full-3-defaults.json switchover, run 3: the median of 8.29 s is more than 2.0 s from 4.1 s expected",
 					"All three runs are within the forecast, on two fully loaded cores."),

@@ -5,7 +5,7 @@
 #
 # It changes nothing and uploads nothing. It only queries your own Patroni, DCS, PostgreSQL and pgBackRest.
 # It hides comments, the usual forms of secrets, and every word of a script that it doesn't know. Read the output before you share it.
-# With file names as arguments, it prints only those files.
+# With file names as arguments, it prints only those files. It skips formats that the review doesn't read.
 set -u
 export LC_ALL=C PYTHONDONTWRITEBYTECODE=1 PATH="$PATH:/usr/sbin:/usr/local/bin"
 host=$(uname -n)
@@ -16,6 +16,14 @@ pipefail echo printf sleep timeout sudo sh bash env hostname curl wget grep egre
 pg_isready psql select SELECT pg_is_in_recovery patronictl pgrep pidof pkill kill killall ps nc systemctl service is-active status stop
 haproxy pgbouncer keepalived patroni postgres postmaster localhost GET HEAD OPTIONS OK %{http_code} http_code role .role state .state
 running master primary leader replica standby_leader script misc_path t f alive answers leads pools together'
+
+# Each format that the review reads has one of these lines. Secrets in other formats can't be recognised.
+formats='^#! ?/|^(scope|restapi|bootstrap|postgresql|etcd3?|ttl|loop_wait|services|data-dir|(listen|advertise)-[a-z]+-urls|initial-cluster|trigger-key|nodename):
+^[{ ]*"(loop_wait|restapi)":|"loop_wait": ?[0-9]|[|] Member +[|]|^[| ]*[0-9a-f]{12,16}[ ,|]+(un)?started
+^\s*(global|defaults|(listen|frontend|backend)\s+[A-Za-z][A-Za-z0-9_.:-]*)\s*(#.*)?$|^\s*(global_defs|vrrp_(script|instance))\b
+^\s*\[(databases|pgbouncer)\]|^\s*(export |Environment="?)?(ETCD|PATRONI|VIP)_[A-Z0-9_]+\s*=|^ExecStart ?=.*(etcd|patroni|vip-manager)
+^\s*(local|host[a-z]*)(\s+\S+){2,4}\s+(trust|reject|md5|password|scram-sha-256|gss|ident|peer|pam|ldap|radius|cert)\b
+^\s*(listen_addresses|max_connections|shared_buffers|fsync|full_page_writes|(wal|archive|synchronous|max_wal|max_slot)_[a-z_]+|(repo|pg)[0-9]*-[a-z3-]+)\s*='
 
 # A line ends where a secret could start. Hidden lines are counted, so that a patch fits the real file.
 mask() {
@@ -28,6 +36,23 @@ mask() {
 			else if (open !~ "^[\"" q "]") open = (c == "{" ? "}" : c == "[" ? "]" : c == "\"" || c == q ? c : "") open
 		}
 		return open
+	}
+	# The quote that is still open at the end of a line. An apostrophe inside a word opens none.
+	function unclosed(text, open,  i, c) {
+		for (i = 1; i <= length(text); i++) {
+			c = substr(text, i, 1)
+			if (open == "" && c == "#") break
+			if (c == "\\" && open == "\"") i++
+			else if (c == open) open = ""
+			else if (open == "" && (c == "\"" || c == q) && index(" \t=:,[{" c, substr(" " text, i, 1))) open = c
+		}
+		return open
+	}
+	function read(text) {
+		return text ~ /^ETCD_([A-Z_]*(NAME|DIR|URLS|FILE|CLUSTER|STATE|INTERVAL|TIMEOUT|TLS|CERT_AUTH|COUNT|BYTES|VOTE|SRV|LEVEL|CHECK)|(AUTO|ENABLE|MAX|LOG)[A-Z2_]+|DEBUG|PROXY|METRICS)[=:]/ ||
+			text ~ /^(PATRONI|ETCD3?)_[A-Z3_]*(NAME|NAMESPACE|SCOPE|LISTEN|ADDR|ADDRS|ADDRESS|DIR|HOSTS?|PORT|URL|PROXY|PROXIES|PROTOCOL|CERT|FILE|CLIENT|ALLOWLIST|MEMBERS|GROUP)[=:]/ ||
+			text ~ /^(VIP_[A-Z_]*(IP|MASK|FACE|KEY|VALUE|HOST|TYPE|ENDPOINTS?|INTERVAL)|DAEMON_ARGS|SCOPE|[A-Z_]*AUTH_TYPE)[=:]/ ||
+			text ~ /^[A-Z0-9_]+=(https?:\/\/[^ \/]+:[0-9]|"?[0-9]+[.][0-9.]+"?\r?$)/
 	}
 	function limit(end) { if (!cut || end < cut) cut = end }
 	function variable(text) { return text ~ /^[$][{]?([A-Z_]+[0-9]?|[0-9?@])[}]?$/ || (gsub(/[${}]/, "", text) && (text in assigned)) }
@@ -69,9 +94,14 @@ mask() {
 	}
 	NR == 1 { script = /^#!/ || name ~ /[.](ba)?sh$/ }
 	{ match($0, /^[ \t]*/); depth = RLENGTH; blank = $0 ~ /^[ \t\r]*$/ }
+	quote != "" { hidden++; quote = unclosed($0, quote); continued = 0; next }
+	pem { hidden++; pem = $0 !~ /-----END /; next }
 	continued || (block && (depth >= block || blank)) { hidden++; continued = $0 ~ /\\\r?$/; next }
 	(/^[ \t]*[#;!]/ && !(NR == 1 && /^#!\//)) || (hidden && blank) { hidden++; next }
+	# A key, or a line of .pgpass or userlist.txt, can also be inside another file.
+	/^[ \t]*(-----BEGIN |[^ \t:=]+:([0-9]+|[*]):[^ :,]+:[^ :,]+:|"[^"]*"[ \t]+")/ { hidden++; pem = /-----BEGIN / && !/-----END /; next }
 	{
+		opened = unclosed($0, "")
 		shell = (script && !(NR == 1 && /^#![\/a-z]+( [a-z-]+)?\r?$/)) || /(^|[{])[ \t]*(script|misc_path)[ \t]+[^{]|^Exec(Start(Pre|Post)|Stop|Reload|Condition)/
 		if (shell && !script && match($0, /[{][ \t]*script[ \t]/)) $0 = substr($0, 1, RSTART) commands(substr($0, RSTART + 1))
 		else if (shell) $0 = commands($0)
@@ -83,6 +113,8 @@ mask() {
 		if (match(low, /(auth_pass|stats[ \t]+auth|authorization:?\\?|bearer|-password|-token|-key|-secret|sshpass|setenv|-header|-send|send-binary|send-lf|tcp-check[ \t]+send|[ \t]body(-lf)?|--user|--data|^[ \t]*(user[ \t].*[ \t]password|acl))[ \t=]+|[ \t]hdr[ \t(]|(hdr[a-z_]*|cook[a-z_]*|urlp|url_param|str|hmac|jwt_verify)[(]|http\/1.[01]\\/)) limit(RSTART + RLENGTH)
 		if (match($0, /[ \t]-[a-zA-Z]*[uHd][ \t]+|[ \t]-u/) || match(low, /[a-z0-9\/][?][a-z_-]+=/)) limit(RSTART + RLENGTH)
 		if (match(low, /:\/\/[^ \t]*@/)) limit(RSTART + 3)
+		if (low ~ /user(name)?"?[ \t]*[:=][ \t]*[^ \t,]+:/ && match(low, /user(name)?"?[ \t]*[:=][ \t]*/)) limit(RSTART + RLENGTH)
+		if (match(low, /-----begin /)) limit(RSTART)
 		if (!shell && match(low, /https?:\/\/[^ \t\/]+\/[a-z0-9]/)) limit(RSTART + RLENGTH - 1)
 		# Parameters with a dot belong to extensions and applications. Host names can have dots too.
 		if (!shell && low !~ /^[ \t]*((postgresql|bootstrap|restapi|etcd3?|watchdog|tags)[.]|[a-z0-9_.]+[ \t]*=[ \t]*(https?:|host=|port=|dbname=))/) {
@@ -91,10 +123,9 @@ mask() {
 			if (match(low, "^[ \t]*" dotted "[ \t]+" q)) limit(RSTART + RLENGTH - 1)
 		}
 		# An environment can hold anything, so only the variables that the review reads keep their values.
-		for (at = 1; !shell && match(substr($0, at), /[A-Z][A-Z0-9_][A-Za-z0-9_]*=/); at += step) {
+		for (at = 1; !shell && match(substr($0, at), /[A-Z][A-Z0-9_][A-Za-z0-9_]*(=|: +)/); at += step) {
 			step = RSTART + RLENGTH - 1
-			if (substr($0, at + RSTART - 1) !~ /^((ETCD|PATRONI|VIP)_|DAEMON_ARGS|[A-Z0-9_]+=(https?:\/\/[^ \/]+:[0-9]|"?[0-9]+[.][0-9.]+"?\r?$))/ &&
-				substr(" " $0, at + RSTART - 1, 1) !~ /[a-z]/) limit(at + step)
+			if (!read(substr($0, at + RSTART - 1)) && substr(" " $0, at + RSTART - 1, 1) !~ /[a-z]/) limit(at + step)
 		}
 		# Of a command, only paths and well-known words stay.
 		if (command = match(low, "(command|post_init|post_bootstrap|pre_promote|before_stop|[ \t]on_[a-z_]+)[\"" q "]?[ \t]*[:=][ \t\"" q "]*|^[ \t]*notify[a-z_]*[ \t\"]+")) {
@@ -102,7 +133,10 @@ mask() {
 			while (match(substr(low, end) " ", "^\"?([.]*/[a-z0-9_./%-]*|%[pf]|--stanza[= ][a-z0-9_-]+|-[fenp]|[_:.]|&&|[|][|]|test|cp|cd|mkdir|true|exit 0|pgbackrest|wal-g|[a-z-]*(push|get))[ \t\r\"" q "]+")) end += RLENGTH
 			if (end <= length(low) || closers($0) != "") limit(end)
 		}
-		if ((cut || command) && low ~ /^[ \t-]*[^ \t]+:([ \t\r]|$)/) block = depth + 1
+		# HAProxy, Keepalived and PostgreSQL need no space before a comment.
+		if (!shell && !script && match(low, /[#!;]/) && (!cut || RSTART < cut)) { $0 = substr($0, 1, RSTART - 1); cut = 0; comment = closers($0) " # <hidden>" }
+		if (!shell && (cut || comment != "")) quote = opened
+		if ((cut || command) && low ~ /^[ \t-]*[^ \t]+:([ \t\r]|$)|^[ \t]*- /) block = depth + 1
 		if (!cut) { print $0 comment; next }
 		value = tolower(substr($0, cut)); gsub("[\"" q " \t\r}]", "", value)
 		start = substr($0, 1, cut - 1); sub(/:$/, ": ", start); sub(/%[pf]$/, "& ", start)
@@ -110,6 +144,12 @@ mask() {
 		continued = $0 ~ /\\\r?$/ && low !~ /cluster-token/
 	}
 	END { flush() }'
+}
+
+supported() {
+	case $1 in *.sh | *.bash | */postgresql*.conf) return ;; esac
+	# A file can start with a byte-order mark, or hold only comments.
+	tr -d '\357\273\277' <"$1" | grep -qIE "$formats" || ! grep -qavE '^\s*(#|$)' "$1"
 }
 
 seen=
@@ -121,6 +161,7 @@ show() {
 		seen="$seen<$file>"
 		echo "==> $host:$file <=="
 		[ -r "$file" ] || { echo '<failed>'; continue; }
+		supported "$file" || { echo '<skipped>'; echo "$file: Skipped, because the review doesn't read this format." >&2; continue; }
 		# shellcheck disable=SC2094 # mask only looks at the name
 		mask "$file" <"$file"
 		[ -z "$(tail -c 1 "$file")" ] || echo '<no final newline>'

@@ -39,9 +39,14 @@ class CollectorTests {
 			"ETCD_DISCOVERY=https://discovery.example.org/@", "user ann groups ops password @", "cluster-secret @",
 			"tcp-check send AUTH\\ @", "http-request deny unless { req.hdr(x-id) -m str @ }", "    anon.salt: @",
 			"    'app.jwt': >\n      @", "parameters: {work_mem: 4MB, app.jwt: @}", "app.jwt = '@'", "app.jwt '@'",
-			"  script \"/etc/keepalived/check.sh @\"", "vrrp_script a { script \"/bin/check @\" }" })
+			"  script \"/etc/keepalived/check.sh @\"", "vrrp_script a { script \"/bin/check @\" }",
+			"server a b:1 check#@", "priority 100!@", "work_mem = 4MB#password=@", "url: http://a:@#1%40b/",
+			"ETCD_USER=root:@", "PATRONI_HOOK=@", "    HOOK: @", "etcd-user: root:@", "TOKEN='a #\n@'",
+			"  - host all all all ldap ldapbindpasswd=\"a\n    @\"", "  - host all all all ldap ldapbindpasswd=\n    @",
+			"host all all all ldap ldapbindpasswd=\"a\nb\n@\"", "  password: it's@", "db1:5432:*:repl:@",
+			"\"app\" \"@\"", "-----BEGIN PRIVATE KEY-----\n@\n-----END PRIVATE KEY-----" })
 	void hidesSecretsOnTheHost(String text) throws IOException {
-		assertThat(collected(text.replace("@", "Zq7wXk93").replace("%40", "@") + "\nlast: line\n"))
+		assertThat(collected("scope: a\n" + text.replace("@", "Zq7wXk93").replace("%40", "@") + "\nlast: line\n"))
 			.doesNotContain("Zq7wXk93")
 			.endsWith("last: line\n");
 	}
@@ -94,7 +99,7 @@ class CollectorTests {
 			"  - db1.example.org:2379", "app.ro = host=10.0.0.1", "postgresql.use_slots: true", "THIS_IP=10.0.0.1",
 			"PATRONI_ETCD3_URL=https://etcd:2379/" })
 	void keepsWhatTheReviewReads(String line) throws IOException {
-		assertThat(collected(line + "\n")).endsWith(line + "\n");
+		assertThat(collected("scope: a\n" + line + "\n")).endsWith(line + "\n");
 	}
 
 	@ParameterizedTest
@@ -108,6 +113,14 @@ class CollectorTests {
 		assertThat(result.apply(Reviews.of(collected(file)))).isEqualTo(result.apply(Reviews.of(file)))
 			.asString()
 			.contains("password-from-sample");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "\"app\" \"@\"", "10.4.0.1:5432:*:repl:@", "@", "[default]\nid = @", "machine a login @",
+			"-----BEGIN PRIVATE KEY-----\n@\n-----END PRIVATE KEY-----", "apiVersion: v1\ndata:\n  a: @", "\0@" })
+	void namesAFileOfAnotherFormatAsSkipped(String text) throws IOException {
+		assertThat(collected(text.replace("@", "Zq7wXk93") + "\n")).doesNotContain("Zq7wXk93")
+			.contains("<skipped>", "file: Skipped");
 	}
 
 	@Test

@@ -209,12 +209,12 @@
   sources: [patroni-replication]
 - id: commits-wait-without-a-standby
   when: { failover: [automatic], rpo: [zero], replication: [by-need, quorum], without-standby: [stop] }
-  then: { warn: { message: "If no standby is available, every commit waits until one is back.", change: "To continue with a single copy, turn off synchronous_mode with Patroni's edit-config.", fix: { without-standby: continue } } }
+  then: { warn: { message: "If no standby is available, every commit waits until one is back.", change: "To continue with a single copy, follow “Commits hang” in the zip. Turning off only synchronous_mode can erase data.", fix: { without-standby: continue } } }
   because: Strict mode trades availability for durability. A commit can still be missing on the standby if the client cancels the wait or turns synchronous_commit off.
   sources: [patroni-replication]
 - id: commits-wait-without-a-replica
   when: { failover: [automatic], replication: [strict] }
-  then: { warn: { message: "If no standby is available, every commit waits until one is back.", change: "To continue with a single copy, turn off synchronous_mode with Patroni's edit-config." } }
+  then: { warn: { message: "If no standby is available, every commit waits until one is back.", change: "To continue with a single copy, follow “Commits hang” in the zip. Turning off only synchronous_mode can erase data." } }
   because: Strict mode trades availability for durability. A commit can still be missing on the standby if the client cancels the wait or turns synchronous_commit off.
   sources: [patroni-replication]
 - id: two-synchronous-standbys-wait-for-the-slower

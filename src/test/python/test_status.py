@@ -13,6 +13,7 @@ class StatusTest(unittest.TestCase):
     def setUp(self) -> None:
         self.topology: dict[str, Any] = {"cluster": "main", "vip": {"address": "v"}, "paired": False, "backups": True}
         self.topology["hosts"] = [{"name": name, "roles": ["postgresql", "etcd"]} for name in NAMES]
+        self.topology["replication"] = {"synchronous": False, "strict": False}
         roles = zip(NAMES, ("leader", "sync_standby", "replica"), strict=True)
         self.cluster: dict[str, Any] = {"members": [{"name": name, "role": role} for name, role in roles]}
         self.config: dict[str, Any] = {"synchronous_mode": True}
@@ -54,6 +55,23 @@ class StatusTests(StatusTest):
         self.expect("pg3", "NOT.*strict")
         self.followers.clear()
         self.expect("Commits +wait until a replica", "NOT")
+
+    def test_the_limits_of_strict_mode_are_marked_once_commits_do_not_wait(self):
+        for limit in ({"maximum_lag_on_failover": 2**40}, {"maximum_lag_on_failover": MB, "primary_start_timeout": 0}):
+            self.config |= limit | {"synchronous_mode": True}
+            self.expect("")
+            self.server["synchronous_commit"] = "off"
+            self.expect("Data at risk", "could be lost")
+            self.server["synchronous_commit"], self.config["synchronous_mode"] = "on", False
+            self.expect("Data at risk", "could be lost")
+
+    def test_a_weaker_mode_than_in_the_files_is_marked(self):
+        self.topology["replication"] = {"synchronous": True, "strict": True}
+        self.expect("strict mode is off.*site.yml")
+        self.config["synchronous_mode_strict"] = True
+        self.expect("")
+        self.config["synchronous_mode"] = False
+        self.expect("strict mode is off.*site.yml")
 
     def test_the_leaders_own_etcd_member_does_not_count(self) -> None:
         self.seen["pg1"]["etcd"] = None

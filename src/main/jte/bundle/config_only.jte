@@ -196,6 +196,16 @@ Add these timeouts to libpq's connection strings. Otherwise a session can hang l
 
 @template.bundle.service_file(cluster = cluster)
 
+@if(cluster.plan().synchronous().strict())
+## Commits hang
+
+@template.patroni.commits_hang(patronictl = (cluster.existingEtcd() ? "set -a; . /etc/patroni/etcd/environment; set +a; " : "") + patronictl)
+
+Once the replicas stream again and have caught up, return to strict mode:
+
+    ${patronictl} edit-config --force -s synchronous_mode=${cluster.plan().synchronous().quorum() ? "quorum" : "true"} -s maximum_lag_on_failover=${cluster.plan().maximumLagOnFailover()} -s primary_start_timeout=${cluster.plan().patroni().primaryStartTimeout()}
+
+@endif
 @if(!el)
 @template.bundle.config_missing(cluster = cluster)
 @endif

@@ -17,9 +17,9 @@ To avoid data loss, first try to recover the old leader. ${cluster.plan().synchr
 @if(cluster.plan().synchronous().strict())
 ### Commits hang
 
-In strict mode, commits wait until a replica streams again, so start one. To continue with a single copy instead, run this command. A failover can then lose commits, until `site.yml` turns the mode on again.
+@template.patroni.commits_hang(patronictl = "hactl")
 
-    hactl edit-config -s synchronous_mode=false
+Once the replicas stream again, run `site.yml` to return to strict mode.
 
 While Patroni has no standby to name, any replication client can confirm commits. That includes `pg_receivewal`, a logical subscriber and a standby site. Writes then continue, but no replica can take over. `verify.yml` reports this${cluster.addOns().monitoring() ? ", and the alert `NoSynchronousStandby` fires" : ""}.
 

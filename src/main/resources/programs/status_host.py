@@ -25,6 +25,7 @@ DISKS = ("/", "/var/lib/postgresql", "/var/lib/etcd", "/var/lib/pgbackrest")
 POSTGRESQL = """
 SELECT json_build_object(
   'writable', NOT pg_is_in_recovery(),
+  'synchronous_commit', current_setting('synchronous_commit'),
   'source', (SELECT sender_host FROM pg_stat_wal_receiver WHERE status = 'streaming'),
   'followers', ARRAY(
     SELECT json_build_object('name', application_name, 'address', host(client_addr),

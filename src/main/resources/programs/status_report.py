@@ -22,6 +22,10 @@ OLDEST_BACKUP, LONGEST_WAIT, EXPIRES_SOON = 36 * HOUR, 300, 30 * DAY
 FULL_PERCENT = 90
 # About a second of a gigabit link. Synchronous commits wait behind this WAL, and asynchronous ones are at risk.
 FAR_BEHIND = 100 * MB
+# Only files with synchronous replication have a lag limit this high.
+NO_LIMIT = 1024 * MB
+# The values of FailoverLimits.
+SAFE_LIMITS = "-s maximum_lag_on_failover=10485760 -s primary_start_timeout=60"
 ROLES = {"sync_standby": ", synchronous", "quorum_standby": ", in the quorum"}
 ENTRY_SERVICES = {"haproxy.service", "keepalived.service"}
 
@@ -54,6 +58,7 @@ class Status:
         # A standby cluster ignores synchronous mode.
         self.synchronous = self.config.get("synchronous_mode") not in (None, False, "off") and not self.standby
         self.strict = self.synchronous and bool(self.config.get("synchronous_mode_strict"))
+        self.confirmed = self.synchronous and self.server.get("synchronous_commit") not in ("off", "local")
         self.replicas = [name for name in self.named("postgresql") if name != self.leader]
         # A stopped member stays in etcd until its key expires, so only the leader knows who streams.
         self.lags = {one["name"]: one["lag"] for one in self.server.get("followers", [])}
@@ -126,6 +131,18 @@ class Status:
             yield Row("Replication", mode + (", but no replica can take over" if none else ""), none)
             if self.strict and self.server and not self.lags:
                 yield Row("Commits", "wait until a replica streams. See TROUBLESHOOTING.md.", True)
+
+    def settings(self) -> Iterator[Row]:
+        if self.standby or not (self.replicas and self.config):
+            return
+        lax = int(self.config.get("maximum_lag_on_failover", MB)) >= NO_LIMIT
+        if not self.confirmed and (lax or self.config.get("primary_start_timeout") == 0):
+            yield Row("Data at risk", "commits don't wait, yet a crash can promote a replica that lacks them", True)
+            yield Row("What helps", f"On a database host, run: hactl edit-config --force {SAFE_LIMITS}")
+        wanted = self.topology["replication"]
+        if wanted["synchronous"] > self.synchronous or wanted["strict"] > self.strict:
+            mode = "strict" if wanted["strict"] else "synchronous"
+            yield Row("Settings", f"{mode} mode is off, unlike in the files. Run site.yml once replicas stream.", True)
 
     def etcd(self) -> Iterator[Row]:
         if voters := self.named("etcd"):
@@ -284,7 +301,7 @@ class Status:
         if obstacle := self.obstacle():
             return f"The cluster would NOT survive losing its leader now: {obstacle}"
         names = " or ".join(self.successors())
-        loss = "" if self.synchronous or self.standby else " The last commits could be lost."
+        loss = "" if self.confirmed or self.standby else " The last commits could be lost."
         return f"The cluster would survive losing its leader now: {names} can take over.{loss}"
 
 
@@ -292,8 +309,8 @@ def report(topology: Json, seen: dict[str, Json], unfinished: list[str]) -> Json
     if not seen:
         return {"healthy": False, "lines": ["No host answers, so the cluster's state is unknown. Check SSH and sudo."]}
     status = Status(topology, seen)
-    rows = [*status.leadership(), *status.replication(), *status.hosts(), *status.etcd(), *status.other_site()]
-    rows += [*status.backups(), *status.archiving(), *status.identity(), *status.resources()]
+    rows = [*status.leadership(), *status.replication(), *status.settings(), *status.hosts(), *status.etcd()]
+    rows += [*status.other_site(), *status.backups(), *status.archiving(), *status.identity(), *status.resources()]
     waiting = [name for name, pending in status.facts("pending").items() if pending]
     waiting += [name for name, member in status.members.items() if member.get("pending_restart")]
     if waiting and not unfinished:

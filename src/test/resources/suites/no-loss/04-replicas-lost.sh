@@ -15,7 +15,7 @@ for replica in $(others "$first"); do on "$replica" 'systemctl stop patroni'; do
 within 60 not says 'pg[123]' standby_names "$first"
 not writes
 says SyncRep superuser "$first" 'SELECT wait_event FROM pg_stat_activity'
-on "$first" 'hactl edit-config -s synchronous_mode=false --force -q'
+on "$first" "$(grep 'synchronous_mode=false' TROUBLESHOOTING.md)"
 within 60 writes
 for replica in $(others "$first"); do on "$replica" 'systemctl start patroni'; done
 on "$first" 'pg-ha-cluster apply'

@@ -13,7 +13,6 @@ import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.HostEntry;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
-import dev.pghaadvisor.plan.inventory.OwnSetting;
 import dev.pghaadvisor.plan.inventory.Site;
 import dev.pghaadvisor.plan.inventory.StandbyHosts;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
@@ -122,11 +121,12 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	}
 
 	/** Plans a cluster of any shape, with the advice's settings. */
-	public static ClusterPlan of(Advice advice, Shape shape, Inventory inventory, List<Part> parts) {
+	public static ClusterPlan of(Advice ruled, Shape shape, Inventory inventory, List<Part> parts) {
 		if (inventory.hosts().size() != shape.nodes().hosts()) {
 			throw new IllegalArgumentException("The inventory has " + inventory.hosts().size() + " hosts, but "
 					+ shape.size() + " needs " + shape.nodes().hosts());
 		}
+		Advice advice = FailoverLimits.fit(ruled, inventory);
 		Settings settings = advice.settings();
 		List<Part> present = parts.stream().filter((part) -> part.isIn(shape, settings)).toList();
 		PatroniTimers patroni = PatroniTimers.of(settings);
@@ -290,12 +290,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 
 	/** The user's own settings that let PostgreSQL confirm a commit before it is safe. */
 	public List<String> unsafeSettings() {
-		return this.inventory.ownSettings()
-			.stream()
-			.filter((own) -> Set.of("fsync", "synchronous_commit").contains(own.name())
-					&& (own.value().equals("off") || own.value().equals("local") && this.synchronous.on()))
-			.map(OwnSetting::name)
-			.toList();
+		return FailoverLimits.unsafeSettings(this.inventory, this.synchronous.on());
 	}
 
 	public ReadRouting readRouting() {

@@ -4,6 +4,8 @@ import java.util.Map;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.patroni.StrictMode;
+import dev.pghaadvisor.forecast.DataLoss;
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.review.Review;
 import dev.pghaadvisor.review.Reviews;
 import org.junit.jupiter.api.Test;
@@ -49,6 +51,28 @@ class ReplicationModeTests {
 		assertThat(review.outlook().quorumLoss().english()).contains("every other member");
 		assertThat(loss(config.replace(StrictMode.CALLBACK, "/bin/true"))).startsWith("usually none");
 		assertThat(loss(config.replace("strict: true", "strict: false"))).startsWith("usually none");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "strict, off", "strict, local", "strict, false", "quorum, OFF" })
+	void ownSettingsThatSkipTheReplicaEndTheLimitsThatRelyOnIt(String replication, String value) {
+		ClusterPlan plan = Reviews.ADVISOR
+			.consult(Map.of("replication", replication),
+					Map.of("postgresqlSettings", Map.of("synchronous_commit", value)))
+			.plan();
+		assertThat(Components.bundle(plan, Map.of()).file(CONFIG).text())
+			.contains("maximum_lag_on_failover: 10485760\n", "primary_start_timeout: 60\n");
+		assertThat(DataLoss.of(plan).wholeSeconds()).isEqualTo(31);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "debian-13, TROUBLESHOOTING.md", "debian-12, TROUBLESHOOTING.md", "rhel-9, README.md" })
+	void theRemedyForHangingCommitsResetsBothLimits(String platform, String guide) {
+		assertThat(bundle(platform, "stop").file(guide).text().lines())
+			.filteredOn((line) -> line.contains("synchronous_mode=false"))
+			.singleElement()
+			.asString()
+			.contains("maximum_lag_on_failover=10485760", "primary_start_timeout=60");
 	}
 
 	private static String loss(String config) {

@@ -1,0 +1,54 @@
+package dev.pghaadvisor.plan;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.OwnSetting;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.text.Messages;
+
+/**
+ * A high lag limit and a failover after a crash are only safe while commits wait for a
+ * replica. Otherwise Patroni promotes a stale replica, and rewinds the intact leader
+ * (patroni, ha.py, recover and is_lagging).
+ */
+public final class FailoverLimits {
+
+	/** The lag limit while commits don't wait, in bytes. */
+	public static final long LAG = 10 * 1024 * 1024;
+
+	/** The seconds that a crashed leader then gets to restart in place. */
+	public static final int RESTART = 60;
+
+	/** The arguments of patronictl that let commits continue without a replica. */
+	public static final String RELEASE = "edit-config --force -s synchronous_mode=false -s maximum_lag_on_failover="
+			+ LAG + " -s primary_start_timeout=" + RESTART;
+
+	private FailoverLimits() {
+	}
+
+	/** The rules don't see the user's own settings. */
+	static Advice fit(Advice advice, Inventory inventory) {
+		if (!advice.settings().value(Synchronous.MODE) || unsafeSettings(inventory, true).isEmpty()) {
+			return advice;
+		}
+		int restart = Math.max(RESTART, advice.settings().value(PatroniTimers.PRIMARY_START_TIMEOUT));
+		return advice.overriding(Map.of(ClusterPlan.MAXIMUM_LAG_ON_FAILOVER.id(), String.valueOf(LAG),
+				PatroniTimers.PRIMARY_START_TIMEOUT.id(), String.valueOf(restart)),
+				Messages.text("setting.unconfirmed-commits"));
+	}
+
+	static List<String> unsafeSettings(Inventory inventory, boolean synchronous) {
+		return inventory.ownSettings()
+			.stream()
+			.filter((own) -> Set.of("fsync", "synchronous_commit").contains(own.name())
+					&& (own.value().equals("off") || own.value().equals("local") && synchronous))
+			.map(OwnSetting::name)
+			.toList();
+	}
+
+}

@@ -34,6 +34,10 @@ class PresetBundlesTests {
 			String patroni = bundle.file("hosts/pg1/etc/patroni/config.yml").text();
 			assertThat(patroni).as(preset.id()).contains("    ttl: " + advice.settings().asMap().get("ttl") + "\n");
 			assertThat(this.<Object>yaml(patroni)).isNotNull();
+			assertThat(bundle.files().values()).filteredOn((file) -> file.text().contains("\r"))
+				.extracting(BundleFile::path)
+				.as("files with a carriage return")
+				.isEmpty();
 			designs.add(shape.design());
 		}
 		assertThat(designs).containsExactly(Design.values());

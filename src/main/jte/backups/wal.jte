@@ -35,6 +35,20 @@ push)
 	exit $status
 	;;
 get)
+	@if(Backups.guardsElections(host))
+	# A replica that is starting, or that has lost its slot, reads the archive to its end. History files are harmless.
+	reach=
+	case $2 in
+	*.history) ;;
+	*)
+		if rm $state/catching-up 2>/dev/null || ! grep -qs '^ready' postmaster.pid; then
+			reach=all
+		else
+			reach=$(${Backups.MAY_FETCH} "$2") || exit 1
+		fi
+		;;
+	esac
+	@endif
 	# PostgreSQL runs this command about five times before promotion. After one failure, skip the repository for
 	# 30 s.
 	[ -z "$(find $state/down -newermt '30 seconds ago' 2>/dev/null)" ] || exit 1
@@ -45,7 +59,7 @@ get)
 	@endif
 	if answers; then
 		timeout 10 pgbackrest --stanza=${host.stanza()} archive-get "$2" "$3"
-		case $? in 0) exit 0 ;; 1) exit 1 ;; esac
+		case $? in 0) ${Backups.guardsElections(host) ? "[ -z \"$reach\" ] || touch $state/catching-up; " : ""}exit 0 ;; 1) exit 1 ;; esac
 	fi
 	touch $state/down
 	exit 1

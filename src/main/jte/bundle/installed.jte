@@ -15,6 +15,7 @@
 --%>@template.bundle.installed_row(cluster = cluster, names = "pg-ha-gate", reason = "Refuses writers at the standby's entry point, so that they try the other site")<%--
 --%>@template.bundle.installed_row(cluster = cluster, names = "pgbouncer pooler.sql pg-ha-pooler", reason = "Pools connections, and makes the pooler follow the member's role")<%--
 --%>@template.bundle.installed_row(cluster = cluster, names = "pgbackrest pg-ha-backup pg-ha-restore", reason = "Archives WAL, takes and checks the backups, and restores them")<%--
+--%>@template.bundle.installed_row(cluster = cluster, names = "pg-ha-may-fetch", reason = "Keeps replicas from running ahead in the archive during an election")<%--
 --%>@template.bundle.installed_row(cluster = cluster, names = "prometheus pg-ha-metrics", reason = "Provides the metrics for your Prometheus")<%--
 --%>@template.bundle.installed_row(cluster = cluster, names = "pg-ha-site pg-ha-may-promote", reason = "Switches between the sites, and keeps a returning site read-only")<%--
 --%>@template.bundle.installed_row(cluster = cluster, names = "post_bootstrap.sh superuser.sql roles.yml pg-ha-roles pg-ha-logins", reason = "Creates the roles and databases, and checks their passwords")<%--

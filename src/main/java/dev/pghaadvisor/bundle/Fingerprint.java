@@ -21,7 +21,7 @@ public final class Fingerprint {
 	 */
 	private static final Pattern DECIDING = Pattern.compile("/etc/patroni/config[.]yml|/etc/default/etcd"
 			+ "|/etc/(haproxy|keepalived)/.*|/etc/pgbouncer/pgbouncer[.]ini|/etc/pg-ha/firewall[.]nft"
-			+ "|/etc/sysctl[.]d/.*|/usr/local/sbin/pg-ha-(etcd-yield|guarded)|.*/pg_ha/pooler_watch[.]py"
+			+ "|/etc/sysctl[.]d/.*|/usr/local/sbin/pg-ha-(etcd-yield|guarded|may-fetch)|.*/pg_ha/pooler_watch[.]py"
 			+ "|/etc/systemd/system/(patroni|etcd|haproxy|keepalived|pgbouncer|pg-ha-(etcd-yield|pooler))[.].*");
 
 	/**

@@ -40,6 +40,8 @@ public final class Backups implements Component {
 	/** Exists during a planned switchover. tasks/switchover.yml creates it. */
 	public static final String SWITCHOVER = STATE + "/switchover";
 
+	public static final String MAY_FETCH = "/usr/local/sbin/pg-ha-may-fetch";
+
 	private static final String SERVER = "pgbackrest.service";
 
 	@Override
@@ -76,7 +78,7 @@ public final class Backups implements Component {
 			files.packages("ca-certificates");
 		}
 		if (host.postgresql()) {
-			files.shellScript(WAL, "wal");
+			addWalCommands(host, files);
 		}
 		if (takesBackups(host)) {
 			files.shellScript("/usr/local/sbin/pg-ha-daily-backup", "el_daily")
@@ -113,7 +115,8 @@ public final class Backups implements Component {
 				.dropIn("pgbackrest", "no_server");
 		}
 		if (host.postgresql()) {
-			files.shellScript(WAL, "wal").program("/usr/local/sbin/pg-ha-restore", "restore");
+			addWalCommands(host, files);
+			files.program("/usr/local/sbin/pg-ha-restore", "restore");
 		}
 		if (host.postgresql() && host.paired() && host.addOns().backupHost() && !host.sharedBackupHost()) {
 			files.secret("/etc/pgbackrest/other.pem", "root", "postgres", "0640");
@@ -124,10 +127,24 @@ public final class Backups implements Component {
 		files.timer("pg-ha-backup-check", "check_timer", "check_service");
 	}
 
-	/** In these modes, a new leader's commits wait for a replica's lookups. */
-	public static boolean skipsInSwitchovers(HostView host) {
+	private static void addWalCommands(HostView host, HostFiles.Builder files) {
+		if (guardsElections(host)) {
+			files.shellScript(MAY_FETCH, "may_fetch");
+		}
+		files.shellScript(WAL, "wal");
+	}
+
+	/**
+	 * In these modes, a new leader's commits wait for a replica's lookups. In the others,
+	 * the archive can only reduce a replica's lag.
+	 */
+	public static boolean guardsElections(HostView host) {
 		Synchronous mode = host.plan().synchronous();
-		return host.addOns().backedUp() && host.platform().installed() && (mode.quorum() || mode.strict());
+		return host.addOns().backedUp() && (mode.quorum() || mode.strict());
+	}
+
+	public static boolean skipsInSwitchovers(HostView host) {
+		return guardsElections(host) && host.platform().installed();
 	}
 
 	/**

@@ -15,7 +15,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-from pg_ha import config, patroni, sites
+from pg_ha import config, patroni, sites, strict
 from pg_ha.patroni import Json, ask
 from pg_ha.system import Failure, dispatch
 
@@ -216,6 +216,8 @@ def wanted_settings(present: Json) -> Json:
     # Turn strict mode off if earlier files turned it on, but keep a value that was set with edit-config.
     if STRICT_MODE.exists():
         wanted.setdefault("synchronous_mode_strict", None)
+    if strict.is_on(present) and strict.owns_timeout(wanted, present):
+        del wanted["primary_start_timeout"]
     # Only promote.yml decides which site follows. The files decide where the other site is.
     wanted.pop("standby_cluster", None)
     if sites.follows(present):

@@ -16,3 +16,4 @@ for strict in false true; do
 	[ "$both" = "$($strict && echo stop || echo continue)" ]
 	bring_back "$one" "$two"
 done
+on "$first" 'pg-ha-cluster apply'

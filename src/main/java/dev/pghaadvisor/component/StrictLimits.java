@@ -1,0 +1,38 @@
+package dev.pghaadvisor.component;
+
+import dev.pghaadvisor.bundle.Component;
+import dev.pghaadvisor.bundle.HostFiles;
+import dev.pghaadvisor.bundle.HostView;
+import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Settings;
+
+/** Has a strict leader restart in place while it has no spare replica. */
+final class StrictLimits implements Component {
+
+	@Override
+	public String id() {
+		return "strict";
+	}
+
+	@Override
+	public Phase phase() {
+		return Phase.OPTION;
+	}
+
+	@Override
+	public boolean isIn(Shape shape, Settings settings) {
+		return Synchronous.of(settings).strict();
+	}
+
+	@Override
+	public void install(HostView host, HostFiles.Builder files) {
+		if (host.is(Role.POSTGRESQL)) {
+			files.program("/usr/local/sbin/pg-ha-strict", "strict")
+				.timer("pg-ha-strict", "timer", "service");
+		}
+	}
+
+}

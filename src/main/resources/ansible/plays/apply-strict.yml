@@ -1,0 +1,9 @@
+- name: Watch the failover limits of strict mode
+  hosts: postgresql:!pg_ha_unchanged
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - name: Start the timer
+      ansible.builtin.command: /usr/local/sbin/pg-ha-serve pg-ha-strict.timer
+      register: serve
+      changed_when: serve.stdout != ""

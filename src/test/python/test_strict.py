@@ -1,0 +1,49 @@
+"""Tests which failover limits pg-ha-strict chooses."""
+
+from support import HostTest
+
+from pg_ha import patroni, strict
+
+FILES = {
+    "synchronous_mode": "quorum",
+    "synchronous_mode_strict": True,
+    "primary_start_timeout": 0,
+    "maximum_lag_on_failover": 2**40,
+}
+
+
+class StrictTests(HostTest):
+    def setUp(self):
+        super().setUp()
+        self.settings["patroni"] = {"members": ["pg1", "pg2", "pg3"]}
+        self.present, self.member = dict(FILES), {"state": "running"}
+        self.replace(patroni, "settings", return_value={"bootstrap": {"dcs": FILES}})
+        self.replace(strict, "ask", side_effect=self.ask)
+
+    def ask(self, path, patch=None):
+        self.present |= patch or {}
+        return self.member if path == "/primary" else self.present
+
+    def limits(self, **states):
+        self.member["replication"] = [{"application_name": name, "state": state} for name, state in states.items()]
+        strict.adjust()
+        return self.present["primary_start_timeout"], self.present["maximum_lag_on_failover"]
+
+    def test_a_crash_only_fails_over_while_two_members_stream(self):
+        self.assertEqual(self.limits(pg2="streaming", pg3="catchup", subscriber="streaming"), (60, 2**40))
+        self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (0, 2**40))
+
+    def test_the_limits_end_however_strict_mode_ends(self):
+        for change in (
+            {"synchronous_mode": False},
+            {"synchronous_mode_strict": "off"},
+            {"postgresql": {"parameters": {"synchronous_commit": False}}},
+        ):
+            self.present = FILES | change
+            self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (60, 10 * 2**20))
+
+    def test_maintenance_mode_and_own_values_are_left_alone(self):
+        self.member["pause"] = True
+        self.assertEqual(self.limits(), (0, 2**40))
+        self.member["pause"], self.present["primary_start_timeout"] = False, 120
+        self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (120, 2**40))

@@ -47,18 +47,18 @@ Then restore:
 
 **This restore undoes all later changes in every database.** Use `to=latest` for the latest state in the repository.
 
-The first database host recovers a copy while the cluster keeps serving. The cluster then stops briefly, and that host becomes the leader with the restored data. With `to=latest`, the cluster also stays down while the WAL is replayed. Finally, the playbook ${cluster.single() ? "takes a new backup." : "rebuilds the replicas and takes a new backup. In strict synchronous mode, commits wait until the first replica is rebuilt."}
+The first database host recovers a copy while the cluster keeps serving. The cluster then stops briefly, and that host becomes the leader with the restored data. With `to=latest`, the cluster also stays down while the WAL is replayed. Finally, the playbook ${cluster.single() ? "takes a new backup." : "rebuilds the replicas and takes a new backup."}${restore.copies() > 1 ? " Strict mode needs a replica for its first commit, so the second database host prepares a copy at the same time. Commits resume once it has replayed the WAL since its last checkpoint." : ""}
 
 Applications can connect as soon as the leader is back, so stop them if you want to check the data first. If you chose the wrong time, rerun the playbook with an earlier or later one. Restoring to the same time twice needs `-e again=yes`. After Ctrl-C or a lost connection, [the same command continues, and `cancel-restore.yml` cancels](TROUBLESHOOTING.md#a-restore-was-interrupted).
 
 Each host keeps its previous data in `/var/lib/postgresql/${cluster.platform().postgresql()}/before-restore-*`. Every restore adds another folder, so delete those you no longer need. ${cluster.single() ? "" : "`restore.yml` needs all database hosts, so [replace failed hosts](#replace-a-failed-host) first. "}The playbooks don't support tablespaces.
 
-The table estimates the time to fetch the backup, assuming that the data doesn't compress. Replaying up to a day of WAL takes extra time. `rehearse.yml` measures the actual duration.
+The table estimates the time to fetch the backup${restore.copies() > 1 ? " twice over the same link" : ""}, assuming that the data doesn't compress. Replaying up to a day of WAL takes extra time. `rehearse.yml` measures the actual duration.
 
 | database | ${restore.link()} Mbit/s (yours) | ${restore.link() * 10} Mbit/s |
 |---|---|---|
 @for(int gigabytes : new int[] { 50, 500, 1000 })
-| ${gigabytes} GB | ${new Restore(gigabytes, restore.link()).time()} | ${new Restore(gigabytes, restore.link() * 10).time()} |
+| ${gigabytes} GB | ${new Restore(gigabytes, restore.link(), restore.copies()).time()} | ${new Restore(gigabytes, restore.link() * 10, restore.copies()).time()} |
 @endfor
 
 

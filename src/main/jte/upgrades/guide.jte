@@ -56,7 +56,7 @@ If you restore a backup onto new hosts, run `verify.yml` before your application
 
 `pg_upgrade` converts a copy of the leader's data${cluster.single() ? "" : ", and the replicas are then cloned from the leader"}. Every database host needs free space for a second copy. Tablespaces and a separate WAL directory aren't supported.
 
-${cluster.single() ? "**The database is down while `pg_upgrade` copies the data.**" : "**The cluster can't fail over until the first replica is rebuilt.** In strict synchronous mode, commits wait until then. In other modes, if you can't risk losing new commits, keep your applications stopped until the playbook finishes."}
+${cluster.single() ? "**The database is down while `pg_upgrade` copies the data.**" : "**The cluster can't fail over until the first replica is rebuilt.** " + (cluster.plan().synchronous().strict() ? "**Commits wait until then, also after a rollback.** Plan at least " + dev.pghaadvisor.plan.Rebuild.of(cluster.plan()).time() + " for " + cluster.plan().databaseGb() + " GB, or [continue with a single copy](TROUBLESHOOTING.md#commits-hang)." : "If you can't risk losing new commits, keep your applications stopped until the playbook finishes.")}
 
 @if(cluster.paired())
 **The standby stops following until you copy it again.** Run the playbooks in the leading site's folder, which is this one in the steps below.${cluster.second() ? " `answers.yaml` and `prepare.sh` are those of the folder above." : ""}

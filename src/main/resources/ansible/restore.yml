@@ -18,6 +18,10 @@
   hosts: postgresql
   any_errors_fatal: true
   gather_facts: false
+  vars:
+    strict_wait: >-
+      {{ ' In strict mode, ' ~ groups.postgresql[1] ~ ' prepares a second copy. Commits resume once it has replayed the WAL
+      since its last checkpoint, which takes about as long as a crash recovery.' if topology.replication.strict else '' }}
   tasks:
     - name: Survey the members
       ansible.builtin.import_tasks: tasks/restore-survey.yml
@@ -87,13 +91,13 @@
 
     - name: Stop unless the restore is confirmed
       ansible.builtin.fail:
-        msg: "{{ plan.stdout | default('') }} {{ restoring.says }} To continue, add -e really=yes. Nothing was changed. {{ cluster_is }}"
+        msg: "{{ plan.stdout | default('') }} {{ restoring.says }}{{ strict_wait }} To continue, add -e really=yes. Nothing was changed. {{ cluster_is }}"
       when: not really | default(false) | bool
       run_once: true
 
     - name: Show what will happen
       ansible.builtin.debug:
-        msg: "{{ cluster_is }} {{ plan.stdout | default('') }} {{ restoring.says }}"
+        msg: "{{ cluster_is }} {{ plan.stdout | default('') }} {{ restoring.says }}{{ strict_wait }}"
       run_once: true
 
 - name: Restore the data
@@ -103,6 +107,7 @@
   vars:
     worker: "{{ groups.postgresql[0] }}"
     kind: cluster
+    head_start: "{{ topology.replication.strict and inventory_hostname in groups.postgresql[1:2] and restoring.phase in ['new', 'copying'] }}"
     # Status 75 means that the step is still running. The tasks that wait for it inherit their block's condition.
     failed_job: "{{ job.rc is defined and job.rc not in [0, 75] }}"
   tasks:
@@ -119,11 +124,32 @@
         pg_ha_command: >-
           restore.yml -e to={{ to | string | quote }} -e really=yes
 
+    - name: Start a replica's copy, without which strict mode can't commit
+      ansible.builtin.command:
+        argv: [/usr/local/sbin/pg-ha-restore, step, launch-replica, "{{ to }}"]
+      changed_when: true
+      when: head_start | bool
+
     - name: Prepare a copy while the cluster keeps running
       ansible.builtin.include_tasks: tasks/follow.yml
       vars:
         request: { members: "{{ members }}", to: "{{ to | string }}", stopped: false }
       when: restoring.phase in ['new', 'copying']
+
+    - name: Wait for the replica's copy
+      ansible.builtin.command: /usr/local/sbin/pg-ha-restore step wait cluster
+      register: prepared
+      until: prepared.rc != 75
+      retries: 1000
+      delay: 1
+      changed_when: false
+      failed_when: false
+      when: head_start | bool and not failed_job | bool
+
+    - name: Say that commits will wait for longer
+      ansible.builtin.debug:
+        msg: "{{ prepared.stderr_lines | join(' ') }} Commits will wait until a replica is rebuilt from the start."
+      when: prepared.rc | default(0) != 0
 
     - name: Stop the cluster and complete the copy
       when: restoring.phase in ['new', 'copying', 'stopping'] and not failed_job | bool
@@ -201,7 +227,7 @@
       ansible.builtin.command: /usr/local/sbin/pg-ha-restore step start
       changed_when: true
 
-    - name: Wait until the replicas are rebuilt, while the leader accepts connections
+    - name: Wait until the replicas are rebuilt
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster settled 300
       async: 1000000
       poll: 5

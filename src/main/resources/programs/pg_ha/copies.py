@@ -85,6 +85,18 @@ class Plan:
         end = utc(self.moment) if self.moment else f"the WAL uploaded at {utc(self.until)}"
         return f"Backup {label} ({size} MB) and its WAL will restore the data up to {end}."
 
+    def recovery(self) -> dict[str, object]:
+        """Returns the settings that make PostgreSQL follow this plan."""
+        recovery: dict[str, object] = {
+            "restore_command": f"{config.section('backups').text('wal_command')} need %f %p",
+            "recovery_target_action": "promote",
+            # A numeric timeline would require a history file.
+            "recovery_target_timeline": self.chain.timeline if len(self.chain.ends) > 1 else "current",
+        }
+        if self.moment:
+            recovery["recovery_target_time"] = datetime.datetime.fromtimestamp(self.moment, datetime.UTC)
+        return recovery
+
 
 def covering(text: str, repository: Repository) -> Plan:
     moment, version = moment_of(text), data().parent.name
@@ -278,18 +290,10 @@ class Copy:
     def replay(self, chosen: Plan, settings: dict[str, object]) -> str:
         """Replays WAL up to the target and leaves the server running. Returns the time of the last commit."""
         chain = chosen.chain
-        recovery: dict[str, object] = {
-            "restore_command": f"{config.section('backups').text('wal_command')} need %f %p",
-            "recovery_target_action": "promote",
-            # A numeric timeline would require a history file.
-            "recovery_target_timeline": chain.timeline if len(chain.ends) > 1 else "current",
-        }
-        if chosen.moment:
-            recovery["recovery_target_time"] = datetime.datetime.fromtimestamp(chosen.moment, datetime.UTC)
         first = position(chain.backup["lsn"]["start"]) // SEGMENT
         self.set_note()
         try:
-            self.start(recovery | settings)
+            self.start(chosen.recovery() | settings)
             shown = ""
             while not self.recovered():
                 names = re.findall(r'restored log file "([0-9A-F]{24})"', self.log_tail())

@@ -22,7 +22,7 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from pg_ha import config, copies, member, phases, tables
+from pg_ha import config, copies, head_start, member, phases, tables
 from pg_ha.copies import AUTO, COMPLETE, REHEARSAL, REPLACEMENT, TABLES, Copy, data, moment_of, plan
 from pg_ha.jobs import Job, Request, report
 from pg_ha.repository import SEGMENT, Chain, Repository, pgbackrest, position, state
@@ -166,6 +166,11 @@ def recover(request: Request) -> None:
         print(last)
 
 
+def prepare_replica(request: Request) -> None:
+    with working_on(REPLACEMENT):
+        head_start.prepare(request["to"], cores())
+
+
 def recover_table(request: Request) -> None:
     with working_on(TABLES):
         tables.recover(request["to"], request["database"], request["table"])
@@ -179,6 +184,10 @@ def replica(*options: str) -> None:
     repository = Repository()
     if repository.system != system:
         raise Failure("The repository has no backup of this cluster.")
+    if head_start.is_prepared():
+        with working_on(REPLACEMENT):
+            head_start.adopt(int(timeline), position(lsn))
+        return
     chain = Chain(repository, int(timeline))
     # The leader keeps the last few WAL files anyway.
     if chain.wal()[0] < position(lsn) // SEGMENT - 4:
@@ -227,7 +236,7 @@ def launch(kind: str) -> None:
 
 def run_job(kind: str) -> None:
     jobs: dict[str, Callable[[Request], None]] = {
-        "cluster": recover,
+        "cluster": lambda request: prepare_replica(request) if request.get("replica") else recover(request),
         "rehearsal": lambda request: rehearse(request["to"]),
         "table": recover_table,
     }
@@ -241,6 +250,7 @@ STEPS: dict[str, Callable[..., object]] = {
     "check-table": check_table,
     "check-cancel": lambda: print(phases.check_cancel(given()["members"])),
     "launch": launch,
+    "launch-replica": lambda target: Job("cluster").start({"to": target, "replica": member.record()["began"]}),
     "wait": lambda kind: Job(kind).wait(),
     "begin": member.begin,
     "stop": member.stop,

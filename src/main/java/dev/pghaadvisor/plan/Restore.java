@@ -10,8 +10,9 @@ import dev.pghaadvisor.plan.inventory.InventoryFields;
  *
  * @param gigabytes size of the database
  * @param link bandwidth to the repository, in Mbit/s
+ * @param copies how many hosts fetch the backup before the first commit
  */
-public record Restore(int gigabytes, int link) {
+public record Restore(int gigabytes, int link, int copies) {
 
 	/** Seconds after which PostgreSQL archives a WAL file that isn't full. */
 	public static final int ARCHIVE_TIMEOUT = 60;
@@ -23,18 +24,18 @@ public record Restore(int gigabytes, int link) {
 	private static final int OVERHEAD = 60;
 
 	public Restore {
-		if (gigabytes < 1 || link < 1) {
+		if (gigabytes < 1 || link < 1 || copies < 1) {
 			throw new IllegalArgumentException("Can't restore " + gigabytes + " GB at " + link + " Mbit/s");
 		}
 	}
 
 	public static Restore of(ClusterPlan plan) {
-		return new Restore(plan.databaseGb(), plan.inventory().get(InventoryFields.BACKUP_LINK_MBIT));
+		return new Restore(plan.databaseGb(), plan.inventory().get(InventoryFields.BACKUP_LINK_MBIT), plan.synchronous().strict() ? 2 : 1);
 	}
 
-	/** Time until the leader accepts writes, excluding WAL replay. */
+	/** Time until commits flow again, excluding WAL replay. */
 	public String time() {
-		double minutes = (OVERHEAD + this.gigabytes * 8000.0 / this.link) / 60;
+		double minutes = (OVERHEAD + this.gigabytes * 8000.0 * this.copies / this.link) / 60;
 		return (minutes < 90) ? Math.round(minutes) + " min" : String.format(Locale.ROOT, "%.1f h", minutes / 60);
 	}
 

@@ -128,15 +128,15 @@ class SwitchoverTests(PoolerTest):
         with self.assertRaisesRegex(Failure, "does not match"):
             switchover.switch("pg2")
 
-    def test_the_pause_lasts_until_a_commit_succeeds(self):
-        self.commit.side_effect = [Failure("server closed the connection"), Failure("read-only"), None]
+    def test_the_pause_lasts_until_commits_flow_steadily(self):
+        self.commit.side_effect = [Failure("closed"), None, *[Failure("read-only")] * 4, *[None] * 6]
         self.replace(time, "sleep")
         self.replace(time, "monotonic", side_effect=lambda: 100 + self.commit.call_count)
-        self.assertEqual(pause.until_a_commit("Paused", 99), "Paused for 4.0 s, until the next commit.")
+        self.assertEqual(pause.until_steady("Paused", 99), "Paused for 8.0 s, until commits flowed steadily.")
 
     def test_a_changed_password_only_spoils_the_measurement(self):
         self.commit.side_effect = Failure("password authentication failed")
-        self.assertIn("unknown", pause.until_a_commit("Paused", 0))
+        self.assertIn("unknown", pause.until_steady("Paused", 0))
         self.commit.assert_called_once()
 
     def test_a_refused_switchover_measures_nothing(self):

@@ -15,6 +15,7 @@ JSON object. Requires psycopg2.
 import argparse
 import contextlib
 import json
+import math
 import os
 import signal
 import socket
@@ -38,6 +39,8 @@ LIMITS = (
 # Seconds to wait for a response before closing the session, like an application's own timeout.
 PATIENCE = 5.0
 PAUSE = 0.05
+# An outage ends once commits have flowed for STEADY seconds without a longer gap than STALL.
+STALL, STEADY = 3, 5
 # Seconds reserved for reading the rows back.
 READING_BACK = 30
 READ_ONLY = "25006"
@@ -78,12 +81,13 @@ class Writer(threading.Thread):
         self.first: float | None = None
         self.last: float | None = None
         self.gap = self.hang = 0.0
+        self.stalled = self.resumed = -math.inf
         self.writing = False
         self.may_end = threading.Event()
         self.must_end = threading.Event()
 
     def run(self) -> None:
-        while not (self.must_end.is_set() or (self.may_end.is_set() and self.writing)):
+        while not (self.must_end.is_set() or (self.may_end.is_set() and self.writing and self.is_steady())):
             self.number += 1
             self.began = time.monotonic()
             try:
@@ -107,9 +111,19 @@ class Writer(threading.Thread):
         with self.connection.cursor() as cursor:
             cursor.execute(self.insert, (self.name, self.number))
 
+    def is_steady(self) -> bool:
+        return (self.last or 0) - self.resumed >= STEADY
+
+    def outage_since(self, now: float) -> float:
+        last = self.last or now
+        return last if now - last <= STALL or self.is_steady() else self.stalled
+
     def note_success(self) -> None:
         now = time.monotonic()
-        self.gap = max(self.gap, now - (self.last or now))
+        since = self.outage_since(now)
+        self.gap = max(self.gap, now - since)
+        if now - since > STALL:
+            self.stalled, self.resumed = since, now
         self.first = self.first or now
         self.last = now
         self.acknowledged.add(self.number)
@@ -142,7 +156,7 @@ class Writer(threading.Thread):
     def result(self, acknowledged: set[int], found: set[int] | None) -> dict[str, Any]:
         now = time.monotonic()
         began = self.began
-        gap = self.gap if self.writing or self.last is None else max(self.gap, now - self.last)
+        gap = self.gap if self.writing else max(self.gap, now - self.outage_since(now))
         hang = self.hang if began is None else max(self.hang, now - began)
         return {
             "acknowledged": len(acknowledged),
@@ -225,7 +239,7 @@ def main() -> None:
         for writer in writers:
             writer.cut_if_it_hangs()
         stop.wait(0.1)
-    # Let each writer attempt one more write, so that an ongoing outage isn't reported as over.
+    # Let each writer continue until its commits are steady, so that an ongoing outage isn't reported as over.
     for writer in writers:
         writer.may_end.set()
     while any(writer.is_alive() for writer in writers) and time.monotonic() < end - READING_BACK:

@@ -9,10 +9,11 @@ import time
 import uuid
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
-from itertools import pairwise
 from pathlib import Path
 
 import psycopg2
+
+from writer import longest_outage
 
 # A commit is never cancelled, because PostgreSQL would then acknowledge it without a standby.
 OPTIONS = "connect_timeout=2 tcp_user_timeout=3000 keepalives_idle=2 keepalives_interval=1"
@@ -54,11 +55,15 @@ def main() -> None:
         for session in [pool.submit(write) for _ in range(SESSIONS)]:
             session.result()
     times = sorted(acknowledged.values())
+    began, resumed = longest_outage(times)
+    lost = [acknowledged[receipt] for receipt in acknowledged.keys() - receipts()]
     result = {
         "writing": STOP.stat().st_mtime - times[-1] < 2,
         "acknowledged": len(times),
-        "lost": len(acknowledged.keys() - receipts()),
-        "outageSeconds": round(max(later - earlier for earlier, later in pairwise(times)), 2),
+        "lost": len(lost),
+        "outageSeconds": round(resumed - began, 2),
+        "resumedAt": resumed,
+        "lostSeconds": round(max(lost, default=0) - min(lost, default=0), 2),
         "errors": errors,
     }
     print(json.dumps(result))

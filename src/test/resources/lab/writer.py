@@ -15,6 +15,16 @@ OPTIONS = "connect_timeout=2 tcp_user_timeout=3000 keepalives_idle=2 keepalives_
 PAUSE = 0.05
 
 
+def longest_outage(times):
+    """Returns its start and end. It ends once commits have flowed for 5 s without a gap of over 3 s."""
+    outages, stall = [], None
+    for gap in zip(times, times[1:]):
+        if gap[1] - gap[0] > 3:
+            gap = stall = (stall[0], gap[1]) if stall and gap[0] - stall[1] < 5 else gap
+        outages.append(gap)
+    return max(outages, key=lambda outage: outage[1] - outage[0], default=(0, 0))
+
+
 def connect():
     try:
         return psycopg2.connect(OPTIONS)
@@ -47,15 +57,14 @@ def patiently(work):
 def main():
     patiently(lambda cursor: cursor.execute("CREATE TABLE IF NOT EXISTS written (number bigint PRIMARY KEY)"))
     acknowledged, errors, number = [], {}, int(time.time() * 1000)
-    last, gap = time.monotonic(), 0.0
-    end = last + float(sys.argv[1])
+    times = [time.monotonic()]
+    end = times[0] + float(sys.argv[1])
     open(os.path.expanduser("~/writer.started"), "w").close()
     while time.monotonic() < end and not os.path.exists(os.path.expanduser("~/writer.stop")):
         number += 1
         try:
             attempt(number)
-            now = time.monotonic()
-            gap, last = max(gap, now - last), now
+            times.append(time.monotonic())
             acknowledged.append(number)
         except psycopg2.Error as error:
             name = error.pgcode or "no connection"
@@ -67,8 +76,10 @@ def main():
         return {row[0] for row in cursor.fetchall()}
 
     lost = len(set(acknowledged) - patiently(found))
-    print(json.dumps({"acknowledged": len(acknowledged), "lost": lost, "outageSeconds": round(gap, 2),
-                      "writing": time.monotonic() - last < 2, "errors": errors}))
+    began, resumed = longest_outage(times)
+    print(json.dumps({"acknowledged": len(acknowledged), "lost": lost, "outageSeconds": round(resumed - began, 2),
+                      "writing": time.monotonic() - times[-1] < 2, "errors": errors}))
 
 
-main()
+if __name__ == "__main__":
+    main()

@@ -93,7 +93,7 @@ start_writer() {
 # stop_writer NAME: stops the writer and records its results. Fails if a commit was lost or a write
 # reached a read-only server.
 stop_writer() {
-	sleep 4
+	sleep 6
 	touch ~/writer.stop
 	wait "$writer"
 	python3 - "$1" ~/written <<'END'

@@ -72,7 +72,7 @@ def give(successor: str, drain: int, switch: Callable[[], None]) -> str:
         if not is_primary():
             pooler.start_relay()
         pooler.resume()
-        paused = background.submit(pause.until_a_commit, "Pooled clients were paused", began)
+        paused = background.submit(pause.until_steady, "Pooled clients were paused", began)
         # Until then, HAProxy might still send new connections here, and pg-ha-pooler.service would end the relay.
         becomes(lambda: is_replica() or is_primary(), LONGEST / 2 - NOTICE, poll=0.2)
     request.result()

@@ -1,5 +1,6 @@
-"""Measures a switchover's pause as an application sees it: up to its next commit through the entry point."""
+"""Measures a switchover's pause as an application sees it: until commits flow steadily through the entry point."""
 
+import math
 import os
 import time
 
@@ -13,6 +14,8 @@ WRITE = "SELECT lo_unlink(lo_create(0))"
 # Waiting doesn't help with these errors.
 HOPELESS = ("authentication failed", "does not exist", "permission denied", "no pg_hba.conf entry")
 PATIENCE = 45
+# An outage ends once commits have flowed for STEADY seconds without a longer gap than STALL.
+STALL, STEADY = 3, 5
 
 
 def has_begun() -> bool:
@@ -40,16 +43,21 @@ def commit(seconds: float) -> None:
     run(psql, "-Xqw", "-c", WRITE, "-d", " ".join(f"{key}={value}" for key, value in target.items()), seconds=seconds)
 
 
-def until_a_commit(subject: str, began: float) -> str:
+def until_steady(subject: str, began: float) -> str:
     """Returns a sentence with the time since then. The switchover doesn't fail if that can't be measured."""
     end = time.monotonic() + PATIENCE
-    while True:
+    resumed = last = -math.inf
+    reason = "commits keep stalling"
+    while time.monotonic() < end and not any(words in reason for words in HOPELESS):
         try:
             commit(max(1, end - time.monotonic()))
         except (Failure, OSError) as problem:
-            if time.monotonic() > end or any(words in str(problem) for words in HOPELESS):
-                reason = " ".join(str(problem).split())
-                return f"The pause is unknown, because a test commit failed: {reason}. Run verify.yml."
+            reason = "a test commit failed: " + " ".join(str(problem).split())
             time.sleep(0.1)
-        else:
-            return f"{subject} for {time.monotonic() - began:.1f} s, until the next commit."
+            continue
+        now = time.monotonic()
+        resumed, last = now if now - last > STALL else resumed, now
+        if now - resumed >= STEADY:
+            return f"{subject} for {resumed - began:.1f} s, until commits flowed steadily."
+        time.sleep(0.5)
+    return f"The pause is unknown, because {reason}. Run verify.yml."

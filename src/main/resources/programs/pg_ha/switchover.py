@@ -113,7 +113,7 @@ def plain(member: str) -> None:
         handover.becomes(lambda: request.done() or pause.has_begun(), LONGEST_DRAIN)
         began = time.monotonic()
         measured = writable and not request.done()
-        paused = pause.until_a_commit("Writes were paused", began) if measured else ""
+        paused = pause.until_steady("Writes were paused", began) if measured else ""
         request.result()
     print(f"All sessions on the old leader were closed. {paused}".strip())
 

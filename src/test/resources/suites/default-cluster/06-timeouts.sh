@@ -9,5 +9,5 @@ slowly() {
 }
 slowly on backup1 'runuser -u postgres -- pgbackrest --stanza=main --start-fast --type=diff backup'
 slowly on "$(leader)" 'pg-ha-switchover prepare 5'
-says 'until the next commit' play switchover.yml
+says 'until commits flowed steadily' play switchover.yml
 says 'would survive' status

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.DoubleStream;
 
 import dev.pghaadvisor.forecast.ClientState;
 import dev.pghaadvisor.forecast.Lane;
@@ -33,21 +34,33 @@ public record Observation(double fault, double repaired, double ended, List<Atte
 	/** The shortest wait that users notice, in seconds. */
 	private static final double HANG = 0.5;
 
+	private static final double STALL = 3;
+
+	private static final double STEADY = 5;
+
 	/**
-	 * The longest time without a successful attempt.
+	 * The longest outage. It ends once attempts have succeeded for {@link #STEADY} seconds
+	 * without a longer gap than {@link #STALL}.
 	 * @param from the time to start measuring from
 	 */
 	public double outage(String client, double from) {
+		double[] times = DoubleStream
+			.concat(of(client).stream().filter(Attempt::acknowledged).mapToDouble(Attempt::ended),
+					DoubleStream.of(this.ended))
+			.toArray();
 		double longest = 0;
-		double last = Double.NaN;
-		for (Attempt attempt : of(client)) {
-			if (attempt.acknowledged()) {
-				double since = Double.isNaN(last) ? from : Math.max(from, last);
-				longest = Math.max(longest, attempt.ended() - since);
-				last = attempt.ended();
+		double last = from;
+		double began = from;
+		double resumed = Double.NEGATIVE_INFINITY;
+		for (double time : times) {
+			if (time - last > STALL) {
+				began = (last - resumed < STEADY) ? began : last;
+				resumed = time;
 			}
+			longest = Math.max(longest, Math.max(time - last, resumed - began));
+			last = Math.max(from, time);
 		}
-		return Math.max(longest, this.ended - (Double.isNaN(last) ? from : Math.max(from, last)));
+		return longest;
 	}
 
 	/** The duration of the slowest attempt. */

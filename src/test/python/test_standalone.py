@@ -24,6 +24,14 @@ class WriterTests(HostTest):
         result = session.result({1, 2, 3}, {1, 3, 4})
         self.assertEqual((result["lost"], result["outageSeconds"], result["errors"]), (1, 4.0, {"57P01": 1}))
 
+    def test_only_steady_commits_end_an_outage(self):
+        for times, outage in (((1, 41, 81, 82), 80), ((1, 41, 43, 45, 47, 81), 40)):
+            self.replace(time, "monotonic", side_effect=times)
+            session = writer.Writer("session", True, "rows")
+            for _ in times:
+                session.note_success()
+            self.assertEqual(session.gap, outage)
+
 
 class VipTests(HostTest):
     def test_only_a_reply_for_the_vip_names_its_holder(self) -> None:

@@ -197,9 +197,45 @@ class ElectionTests(StatusTest):
         self.says("pg2 or pg3 takes over once the leader lock is free")
         self.cluster["pause"] = True
         self.says("Why +maintenance mode.*hactl resume")
-        self.seen["pg2"]["etcd"] = None
+        self.seen["pg2"] |= {"etcd": None, "stopped": ["etcd.service"]}
         self.says("majority.*Bring back pg1 or pg2.*systemctl start etcd")
 
     def test_a_leader_that_is_restarting_keeps_its_lock(self):
         del self.seen["pg1"]["postgresql"]
         self.says("gives pg1 300 s.*hactl failover main --candidate pg2")
+
+    def test_a_member_that_is_ahead_blocks_even_without_etcd(self):
+        self.seen["pg2"]["cluster"] = None
+        self.expect("no answer from etcd on pg2", "NOT.*pg3 must wait for pg2, which might have more WAL")
+        self.lose_leader()
+        self.says("pg3 takes over")
+        self.members["pg2"]["xlog"]["received_location"] += 1
+        self.says("pg3 must wait for pg2, which has more WAL.*Restore the connection from pg2 to etcd")
+
+    def test_strict_mode_is_judged_by_the_slower_replica(self):
+        self.config |= {"synchronous_mode_strict": True, "maximum_lag_on_failover": 2**40}
+        self.followers[1] |= {"lag": 88 * MB, "unsent": 88 * MB}
+        self.expect("pg3 streams, 88.0 MB", "wait until pg3 has caught up on 88 MB")
+        del self.followers[0]
+        self.followers[0]["state"] = "catchup"
+        self.expect("(?s)pg3 is catching up, 88 MB left.*Commits +wait until pg3 has caught up", "NOT")
+
+    def test_the_stale_leader_is_named(self):
+        self.seen["pg3"] |= {"postgresql": self.server, "cluster": None, "member": None, "late": ["member"]}
+        self.says("pg1, but pg3 also accepts writes.*On pg3, run:.*systemctl kill")
+
+    def test_without_a_majority_only_the_hosts_help(self):
+        self.config["synchronous_mode_strict"] = True
+        self.followers.clear()
+        del self.seen["pg2"], self.seen["pg3"]
+        self.seen["pg1"] |= {"etcd": None, "late": ["etcd"]}
+        for self.server["writable"] in (True, False):
+            self.says("^(?!.*Commits hang).*Bring back pg2 or pg3,")
+
+    def test_a_timeout_is_no_stopped_service(self):
+        for late in (["etcd"], ["postgresql"], ["member"], ["keys"], ["etcd", "postgresql", "cluster", "stopped"]):
+            self.setUp()
+            for host in self.seen.values():
+                host |= dict.fromkeys(late) | {"late": late}
+            self.expect("in time", "isn't certain")
+            self.says("^(?!.*(systemctl start|is stopped|hactl failover|no replica can))")

@@ -26,6 +26,8 @@ class PoolerTest(HostTest):
         self.psql = self.replace(pooler, "psql", return_value="")
         self.accepts = self.replace(pooler, "accepts", return_value=True)
         self.commit = self.replace(pause, "commit")
+        self.addCleanup(setattr, pause, "STEADY", pause.STEADY)
+        pause.STEADY = 0
 
     def command(self, *commands: str, seconds: float = 10) -> list[list[str]]:
         if commands == ("SHOW LISTS",):
@@ -129,6 +131,7 @@ class SwitchoverTests(PoolerTest):
             switchover.switch("pg2")
 
     def test_the_pause_lasts_until_commits_flow_steadily(self):
+        pause.STEADY = 5
         self.commit.side_effect = [Failure("closed"), None, *[Failure("read-only")] * 4, *[None] * 6]
         self.replace(time, "sleep")
         self.replace(time, "monotonic", side_effect=lambda: 100 + self.commit.call_count)

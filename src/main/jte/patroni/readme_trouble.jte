@@ -24,6 +24,14 @@ Once the replicas stream again, run `site.yml` to return to strict mode.
 While Patroni has no standby to name, any replication client can confirm commits. That includes `pg_receivewal`, a logical subscriber and a standby site. Writes then continue, but no replica can take over. `verify.yml` reports this${cluster.addOns().monitoring() ? ", and the alert `NoSynchronousStandby` fires" : ""}.
 
 @endif
+### Two hosts accept writes
+
+If Patroni hangs on the leader, another member takes over while the old PostgreSQL keeps running. `status.yml` names the stale host, which is the one that `hactl list` doesn't show as the leader. Stop it there:
+
+    systemctl stop --no-block patroni; systemctl kill -s KILL patroni
+
+`systemctl start patroni` then rewinds that host, which discards any writes that only it has. To keep them, copy its data directory first.
+
 ### `status.yml` reports different clusters
 
 `initdb` gives each cluster its own system identifier, so one of the listed places belongs to another cluster. Check that every disk is mounted, and find out which cluster has your data before you delete anything. Patroni exits on a member whose identifier differs from etcd's. If that member is the stranger, move its data folder aside, and Patroni clones the leader.

@@ -11,8 +11,8 @@ These files are for PostgreSQL ${version} on ${cluster.platform().title()}.
 |---|---|---|
 | [Minor versions and security updates](#minor-updates) | `update.yml` | ${cluster.single() ? "one restart" : "one switchover"} |
 | [Extensions](#extensions) | `update.yml -e extensions=yes` | ${cluster.single() ? "one restart" : "one switchover"} |
-| [A new major version](#major-upgrades) | `upgrade.yml` | while the leader copies its data |
-| [Undo a major upgrade](#roll-back) | `rollback.yml` | one cluster restart |
+| [A new major version](#major-upgrades) | `upgrade.yml` | while the leader copies its data${cluster.plan().synchronous().strict() ? ", and until a replica is cloned" : ""} |
+| [Undo a major upgrade](#roll-back) | `rollback.yml` | one cluster restart${cluster.plan().synchronous().strict() ? ", and until a replica is cloned" : ""} |
 
 The playbooks don't upgrade the operating system. For a new OS release, build a second cluster and move the data.
 

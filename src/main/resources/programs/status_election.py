@@ -70,10 +70,32 @@ class Election:
 
     def refusal(self, member: Member) -> str:
         """Returns why Patroni wouldn't promote this member, or nothing if it would."""
+        if own := self.own_refusal(member):
+            return own
+        if blockers := " and ".join(self.blockers(member)):
+            return f"must wait for {blockers}, which {'has' if member.unsent is None else 'might have'} more WAL"
+        return ""
+
+    def blockers(self, member: Member) -> list[str]:
+        """A member that is ahead stops the others, even if it can't take the lock itself (_is_healthiest_node)."""
+        return [
+            other.name
+            for other in self.members
+            if not other.limitation and not other.reads_etcd and self.is_asked(other.name)
+            # While both stream, either can be ahead when the leader fails.
+            if other.position > member.position or (other.unsent is not None and other is not member)
+        ]
+
+    def is_asked(self, name: str) -> bool:
+        if self.synchronous:
+            return self.is_listed(name) and name != self.keys["sync_leader"]
+        return name in (self.keys["failsafe"] or [name])
+
+    def own_refusal(self, member: Member) -> str:
         if member.limitation:
             return member.limitation
         if not member.reads_etcd:
-            return "can't reach etcd"
+            return "gets no answer from etcd"
         if self.config.get("failsafe_mode") and member.name not in (self.keys["failsafe"] or [member.name]):
             return "isn't in the leader's list of members yet"
         if self.lag(member) > self.limit:
@@ -103,6 +125,8 @@ class Election:
     def remedies(self, cluster: str) -> list[str]:
         """Returns what gets a leader when there is no winner, the safest first."""
         able = [member for member in self.members if not member.limitation]
+        if cut_off := " and ".join(member.name for member in able if not member.reads_etcd):
+            return [f"Restore the connection from {cut_off} to etcd. See journalctl -u patroni there."]
         enough = 2 * max(map(self.lag, able), default=0)
         if self.synchronous and replace(self, config=self.config | {"maximum_lag_on_failover": enough}).winners():
             return [

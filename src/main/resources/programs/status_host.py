@@ -1,4 +1,6 @@
-"""Describes a host for status.yml, as root. Only reads. A fact is null if its source doesn't answer in time.
+"""Describes a host for status.yml, as root. Only reads. A fact is null if its source fails.
+
+The fact "late" names those whose source gave no answer in time, which says nothing about their state.
 
 status_host.py TOPOLOGY    TOPOLOGY is base64 of topology.json, with this host's entry as "here"
 """
@@ -22,17 +24,19 @@ Json = dict[str, Any]
 
 AS_POSTGRES = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "--reset-env")
 DISKS = ("/", "/var/lib/postgresql", "/var/lib/etcd", "/var/lib/pgbackrest")
+LATE = object()
+CURL_TIMEOUT = 28
 POSTGRESQL = """
 SELECT json_build_object(
   'writable', NOT pg_is_in_recovery(),
   'synchronous_commit', current_setting('synchronous_commit'),
   'source', (SELECT sender_host FROM pg_stat_wal_receiver WHERE status = 'streaming'),
   'followers', ARRAY(
-    SELECT json_build_object('name', application_name, 'address', host(client_addr),
+    SELECT json_build_object('name', application_name, 'address', host(client_addr), 'state', state,
       'lag', greatest(0, own - replay_lsn), 'unsent', greatest(0, own - flush_lsn))
     FROM pg_stat_replication,
       (SELECT CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END) AS wal (own)
-    WHERE state = 'streaming'),
+    WHERE state IN ('streaming', 'catchup')),
   'archive_fails', coalesce(last_failed_time > coalesce(last_archived_time, '-infinity'), false),
   'archived_ago', extract(epoch FROM now() - last_archived_time),
   'waiting_for', (
@@ -64,8 +68,19 @@ def run(*words: str, check: bool = True, seconds: int = 6) -> str:
 def attempt(probe: Callable[[], object]) -> object:
     try:
         return probe()
-    except (OSError, ValueError, LookupError, subprocess.SubprocessError):
+    except subprocess.TimeoutExpired:
+        return LATE
+    except subprocess.CalledProcessError as failure:
+        return LATE if failure.returncode == CURL_TIMEOUT or "deadline exceeded" in failure.stderr else None
+    except (OSError, ValueError, LookupError):
         return None
+
+
+def describe(wanted: dict[str, Callable[[], object]]) -> Json:
+    with ThreadPoolExecutor(len(wanted)) as threads:
+        found = dict(zip(wanted, threads.map(attempt, wanted.values()), strict=True))
+    late = [name for name, fact in found.items() if fact is LATE]
+    return found | dict.fromkeys(late) | {"late": late}
 
 
 def settings(table: str) -> Json:
@@ -119,7 +134,8 @@ def probes(topology: Json) -> dict[str, Callable[[], object]]:
             leaders = pool.map(lambda address: attempt(lambda: patroni("/primary", address)), addresses)
             members = pool.map(lambda address: attempt(lambda: patroni("/patroni", address)), addresses)
             systems = [one.get("database_system_identifier") for one in members if isinstance(one, dict)]
-            return {"addresses": addresses, "leads": any(leaders), "system": next(filter(None, systems), None)}
+            leads = any(isinstance(one, dict) for one in leaders)
+            return {"addresses": addresses, "leads": leads, "system": next(filter(None, systems), None)}
 
     found: dict[str, Callable[[], object]] = {
         "stopped": lambda: stopped(here["services"]),
@@ -151,6 +167,4 @@ if __name__ == "__main__":
     if len(sys.argv) != 2:
         sys.exit(__doc__)
     os.environ.update(LC_ALL="C.UTF-8", LANGUAGE="", PATH=f"/usr/sbin:/sbin:{os.environ['PATH']}")
-    wanted = probes(json.loads(base64.b64decode(sys.argv[1])))
-    with ThreadPoolExecutor(len(wanted)) as threads:
-        print(json.dumps(dict(zip(wanted, threads.map(attempt, wanted.values()), strict=True))))
+    print(json.dumps(describe(probes(json.loads(base64.b64decode(sys.argv[1]))))))

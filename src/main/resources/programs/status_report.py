@@ -22,11 +22,14 @@ OLDEST_BACKUP, LONGEST_WAIT, EXPIRES_SOON = 36 * HOUR, 300, 30 * DAY
 FULL_PERCENT = 90
 # About a second of a gigabit link. Synchronous commits wait behind this WAL, and asynchronous ones are at risk.
 FAR_BEHIND = 100 * MB
+# Two WAL files. Replicas that are merely busy differ by less.
+UNEQUAL = 32 * MB
 # Only files with synchronous replication have a lag limit this high.
 NO_LIMIT = 1024 * MB
 # The values of FailoverLimits.
 SAFE_LIMITS = "-s maximum_lag_on_failover=10485760 -s primary_start_timeout=60"
 ROLES = {"sync_standby": ", synchronous", "quorum_standby": ", in the quorum"}
+PROGRAMS = {"stopped": "systemd", "member": "Patroni", "postgresql": "PostgreSQL"}
 ENTRY_SERVICES = {"haproxy.service", "keepalived.service"}
 
 
@@ -55,6 +58,11 @@ class Status:
         self.leader: str = next(iter(holders + self.writers), "")
         self.server: Json = self.facts("postgresql").get(self.leader, {})
         self.standby = bool(self.config.get("standby_cluster"))
+        self.works = bool(self.server) and (self.standby or self.server["writable"])
+        # A host that is cut off can have an old view of the lock, so only accuse a host if all views agree.
+        views = self.facts("cluster").values()
+        locks = {one["name"] for view in views for one in view["members"] if one["role"] == "leader"}
+        self.stale = [name for name in self.writers if len(locks) == 1 and name not in locks]
         # A standby cluster ignores synchronous mode.
         self.synchronous = self.config.get("synchronous_mode") not in (None, False, "off") and not self.standby
         self.strict = self.synchronous and bool(self.config.get("synchronous_mode_strict"))
@@ -63,6 +71,7 @@ class Status:
         # A stopped member stays in etcd until its key expires, so only the leader knows who streams.
         self.lags = {one["name"]: one["lag"] for one in self.server.get("followers", [])}
         self.unsent = {one["name"]: one["unsent"] for one in self.server.get("followers", [])}
+        self.catching_up = {one["name"] for one in self.server.get("followers", []) if one.get("state") == "catchup"}
         self.candidates = {
             name: Member(name, self.facts("member").get(name, {}), name in self.facts("cluster"), self.unsent.get(name))
             for name in self.replicas
@@ -73,6 +82,12 @@ class Status:
     def facts(self, key: str) -> Json:
         return {name: host[key] for name, host in self.seen.items() if host.get(key) is not None}
 
+    def late(self, key: str) -> list[str]:
+        return [name for name, host in self.seen.items() if key in host.get("late", [])]
+
+    def has_stopped(self, name: str, service: str) -> bool:
+        return f"{service}.service" in self.facts("stopped").get(name, [])
+
     def named(self, role: str) -> list[str]:
         return [host["name"] for host in self.topology["hosts"] if role in host["roles"]]
 
@@ -81,17 +96,26 @@ class Status:
 
     def hosts(self) -> Iterator[Row]:
         for name in (host["name"] for host in self.topology["hosts"]):
-            if name not in self.facts("stopped"):
+            if name not in self.facts("stopped") and name not in self.late("stopped"):
                 yield Row("Host", f"{name} doesn't answer. Check that it runs, and that SSH and sudo work.", True)
             elif stopped := self.seen[name]["stopped"]:
                 yield Row("Host", f"{name} doesn't run {', '.join(stopped)}. See systemctl status there.", True)
+            if slow := [program for key, program in PROGRAMS.items() if name in self.late(key)]:
+                yield Row("Host", f"no answer in time from {', '.join(slow)} on {name}. Check its load.", True)
 
     def leadership(self) -> Iterator[Row]:
-        if len(self.writers) > 1:
-            yield Row("Leader", f"{' and '.join(self.writers)} accept writes. See hactl list at once.", True)
+        if stale := " and ".join(self.stale):
+            yield Row("Leader", f"{self.leader}, but {stale} also accepts writes, without the leader lock", True)
+            yield Row("What helps", f"Stop the stale leader now. On {stale}, run:")
+            yield Row("", "systemctl stop --no-block patroni; systemctl kill -s KILL patroni")
+            yield Row("", 'Before you start it again, read "Two hosts accept writes" in TROUBLESHOOTING.md.')
+        elif len(self.writers) > 1:
+            yield Row("Leader", f"{' and '.join(self.writers)} accept writes. See TROUBLESHOOTING.md at once.", True)
+        elif self.is_undecided():
+            yield Row("Leader", f"{self.leader or 'unknown'}, and PostgreSQL gave no answer in time", True)
         elif not self.server:
             yield Row("Leader", f"{self.leader}, but its PostgreSQL doesn't answer" if self.leader else "none", True)
-        elif not (self.standby or self.server["writable"]):
+        elif not self.works:
             yield Row("Leader", f"{self.leader}, but it is read-only. See journalctl -u patroni there.", True)
         else:
             yield Row("Leader", self.leader + (", read-only, because this is a standby" if self.standby else ""))
@@ -108,18 +132,23 @@ class Status:
     def replication(self) -> Iterator[Row]:
         for name in self.replicas:
             member = self.members.get(name, {})
-            if name in self.lags:
+            if name in self.catching_up:
+                yield Row("Replica", f"{name} is catching up, {self.unsent[name] / MB:.0f} MB left", True)
+            elif name in self.lags:
                 role = ROLES.get(member.get("role", ""), "")
                 text = f"{name} streams, {self.lags[name] / MB:.1f} MB behind{role}"
-                yield Row("Replica", text, self.unsent[name] > FAR_BEHIND)
+                yield Row("Replica", text, self.unsent[name] > FAR_BEHIND or name == self.straggler())
             elif name not in self.seen:
                 yield Row("Replica", f"{name} is unreachable", True)
-            elif not self.runs(name, {"patroni.service"}):
+            elif self.has_stopped(name, "patroni"):
                 yield Row("Replica", f"{name} is stopped", True)
-            elif not self.server and self.candidates[name].position:
+            elif name in self.writers or self.is_undecided():
+                continue
+            elif not self.works and self.candidates[name].position:
                 yield Row("Replica", f"{name} runs, and waits for a leader")
             else:
-                state = member.get("state", "unknown")
+                # A replica calls itself streaming until its own timeout ends.
+                state = member.get("state", "unknown").replace("streaming", "no connection to the leader")
                 yield Row("Replica", f"{name} isn't seen streaming ({state}). See journalctl -u patroni there.", True)
         for name, answer in self.facts("member").items():
             if answer.get("watchdog_failed"):
@@ -127,10 +156,21 @@ class Status:
         if self.replicas and self.config:
             mode = "quorum commit" if self.config.get("synchronous_mode") == "quorum" else "synchronous"
             mode = (mode if self.synchronous else "asynchronous") + (", strict" if self.strict else "")
-            none = not self.successors()
+            none = not self.successors() and not self.is_in_doubt()
             yield Row("Replication", mode + (", but no replica can take over" if none else ""), none)
-            if self.strict and self.server and not self.lags:
-                yield Row("Commits", "wait until a replica streams. See TROUBLESHOOTING.md.", True)
+            if self.strict and self.works and self.lags.keys() <= self.catching_up:
+                names = " or ".join(sorted(self.catching_up))
+                until = f"{names} has caught up" if names else "a replica streams"
+                # Patroni's settings can't be changed without etcd.
+                step = self.etcd_remedy() if self.lacks_majority() else 'See "Commits hang" in TROUBLESHOOTING.md.'
+                yield Row("Commits", f"wait until {until}. {step}", True)
+
+    def straggler(self) -> str:
+        """Returns the replica that the next leader's commits would wait for, if it is well behind that leader."""
+        replicas = sorted(self.lags.keys() & self.replicas, key=self.lags.__getitem__)
+        if not self.strict or len(replicas) < 2:
+            return ""
+        return str(replicas[1]) if self.lags[replicas[1]] - self.lags[replicas[0]] > UNEQUAL else ""
 
     def settings(self) -> Iterator[Row]:
         if self.standby or not (self.replicas and self.config):
@@ -148,11 +188,17 @@ class Status:
         if voters := self.named("etcd"):
             down = [name for name in voters if name not in self.facts("etcd")]
             text = f"{len(voters) - len(down)} of {len(voters)} members healthy"
+            if slow := self.slow_etcd():
+                text += f", no answer in time from {', '.join(slow)}"
             yield Row("etcd", text + (f". See journalctl -u etcd on {', '.join(down)}." if down else ""), bool(down))
         elif self.cluster:
             yield Row("etcd", "your own etcd answers Patroni. Its members aren't checked.")
         if not self.cluster:
-            yield Row("Patroni", "no member can read the cluster's state from etcd", True)
+            yield Row("Patroni", "no member returned the cluster's state from etcd", True)
+        elif cut_off := sorted(self.facts("member").keys() - self.facts("cluster").keys()):
+            yield Row("Patroni", f"gets no answer from etcd on {', '.join(cut_off)}", True)
+        elif not self.election and self.is_in_doubt():
+            yield Row("Patroni", "its keys in etcd couldn't be read in time", True)
 
     def other_site(self) -> Iterator[Row]:
         if not self.topology["paired"]:
@@ -234,15 +280,35 @@ class Status:
         voters = self.named("etcd")
         return not self.cluster or bool(voters and len(self.facts("etcd").keys() - {without}) <= len(voters) // 2)
 
+    def slow_etcd(self) -> list[str]:
+        return [name for name in self.late("etcd") if not self.has_stopped(name, "etcd")]
+
+    def etcd_remedy(self) -> str:
+        down = [name for name in self.named("etcd") if name not in self.seen or self.has_stopped(name, "etcd")]
+        if down:
+            return f"Bring back {' or '.join(down)}, and run there: systemctl start etcd"
+        return "Check the load on etcd's hosts, and the network between them and Patroni."
+
+    def is_undecided(self) -> bool:
+        """Returns whether a leader might work, although none was seen."""
+        late = self.late("postgresql")
+        return not self.server and (self.leader in late if self.cluster else bool(late))
+
+    def is_in_doubt(self) -> bool:
+        """Returns whether timeouts are the only sign of a fault."""
+        failed = len(self.seen) < len(self.topology["hosts"]) or any(self.facts("stopped").values())
+        late = any(self.late(key) for key in ("member", "cluster", "config", "keys", "etcd", "stopped"))
+        return self.is_undecided() or (late and self.works and len(self.writers) < 2 and not failed)
+
     def vacancy(self) -> tuple[list[str], list[str]]:
         """Returns why no member takes over from a leader that doesn't work, and what helps."""
         logs = "See journalctl -u patroni on each database host."
+        if self.is_undecided():
+            return ["unknown: the host can be overloaded, or PostgreSQL can hang"], ["Run status.yml again.", logs]
         if not self.facts("member"):
             return ["Patroni doesn't answer on any host"], [logs]
         if self.lacks_majority():
-            down = " or ".join(name for name in self.named("etcd") if name not in self.facts("etcd"))
-            step = f"Bring back {down}, and run there: systemctl start etcd" if down else "Check the way to etcd."
-            return ["Patroni can't reach a majority of etcd's members"], [step]
+            return ["Patroni can't reach a majority of etcd's members"], [self.etcd_remedy()]
         if self.cluster.get("pause"):
             paired = self.topology["paired"]
             step = "Run promote.yml without options." if paired else "On a database host, run: hactl resume"
@@ -251,6 +317,8 @@ class Status:
             return ["PostgreSQL doesn't run, and there is no other member"], [logs]
         if not self.election:
             return ["unknown, because Patroni's keys in etcd couldn't be read"], [logs]
+        if self.server:
+            return [f"{self.leader} has the leader lock, but isn't promoted yet"], ["Run status.yml again.", logs]
         if not (winners := " or ".join(self.successors())):
             held = [f"Repair {self.leader}, which loses nothing. {logs}"] if self.leader else []
             return self.election.refusals(), [*held, *self.election.remedies(self.topology["cluster"])] or [logs]
@@ -264,7 +332,7 @@ class Status:
         return [waits], [f"Run status.yml again. If that changes nothing, s{logs[1:]}"]
 
     def help(self) -> Iterator[Row]:
-        if not self.server:
+        if not self.works:
             causes, steps = self.vacancy()
             yield from (Row("Why", cause, True) for cause in causes)
             yield from (Row("" if rank else "What helps", step) for rank, step in enumerate(steps))
@@ -273,8 +341,8 @@ class Status:
         """Returns why clients couldn't work again after the loss of the leader's host."""
         if self.cluster.get("pause") and self.topology["paired"]:
             return "maintenance mode is on, maybe to keep this site closed. Run promote.yml without options to see."
-        if not self.server or len(self.writers) > 1:
-            hint = "See TROUBLESHOOTING.md." if self.server else 'See "What helps" above.'
+        if not self.works or len(self.writers) > 1:
+            hint = "See TROUBLESHOOTING.md." if self.works and not self.stale else 'See "What helps" above.'
             return f"it has no single working leader even now. {hint}"
         if not self.replicas:
             paired = self.topology["paired"]
@@ -299,9 +367,13 @@ class Status:
 
     def verdict(self) -> str:
         if obstacle := self.obstacle():
+            if self.is_in_doubt() and self.replicas:
+                return "Some answers didn't come in time, so a failover isn't certain. Run status.yml again."
             return f"The cluster would NOT survive losing its leader now: {obstacle}"
         names = " or ".join(self.successors())
         loss = "" if self.confirmed or self.standby else " The last commits could be lost."
+        if slow := self.straggler():
+            loss += f" But commits would then wait until {slow} has caught up on {self.lags[slow] / MB:.0f} MB."
         return f"The cluster would survive losing its leader now: {names} can take over.{loss}"
 
 

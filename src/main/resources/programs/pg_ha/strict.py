@@ -24,7 +24,8 @@ def is_on(settings: Json) -> bool:
 
 def owns_timeout(files: Json, present: Json) -> bool:
     """Any other value is the administrator's."""
-    return is_on(files) and files["primary_start_timeout"] == 0 and present.get("primary_start_timeout") in (0, RESTART)
+    key = "primary_start_timeout"
+    return is_on(files) and files.get(key) == 0 and present.get(key) in (0, RESTART)
 
 
 def changes(files: Json, present: Json, replicas: int) -> Json:

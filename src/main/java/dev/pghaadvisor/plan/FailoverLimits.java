@@ -37,8 +37,9 @@ public final class FailoverLimits {
 			return advice;
 		}
 		int restart = Math.max(RESTART, advice.settings().value(PatroniTimers.PRIMARY_START_TIMEOUT));
-		return advice.overriding(Map.of(ClusterPlan.MAXIMUM_LAG_ON_FAILOVER.id(), String.valueOf(LAG),
-				PatroniTimers.PRIMARY_START_TIMEOUT.id(), String.valueOf(restart)),
+		return advice.overriding(
+				Map.of(ClusterPlan.MAXIMUM_LAG_ON_FAILOVER.id(), String.valueOf(LAG),
+						PatroniTimers.PRIMARY_START_TIMEOUT.id(), String.valueOf(restart)),
 				Messages.text("setting.unconfirmed-commits"));
 	}
 

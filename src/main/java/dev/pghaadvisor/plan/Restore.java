@@ -30,7 +30,8 @@ public record Restore(int gigabytes, int link, int copies) {
 	}
 
 	public static Restore of(ClusterPlan plan) {
-		return new Restore(plan.databaseGb(), plan.inventory().get(InventoryFields.BACKUP_LINK_MBIT), plan.synchronous().strict() ? 2 : 1);
+		return new Restore(plan.databaseGb(), plan.inventory().get(InventoryFields.BACKUP_LINK_MBIT),
+				plan.synchronous().strict() ? 2 : 1);
 	}
 
 	/** Time until commits flow again, excluding WAL replay. */

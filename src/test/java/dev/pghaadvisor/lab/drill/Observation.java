@@ -39,8 +39,8 @@ public record Observation(double fault, double repaired, double ended, List<Atte
 	private static final double STEADY = 5;
 
 	/**
-	 * The longest outage. It ends once attempts have succeeded for {@link #STEADY} seconds
-	 * without a longer gap than {@link #STALL}.
+	 * The longest outage. It ends once attempts have succeeded for {@link #STEADY}
+	 * seconds without a longer gap than {@link #STALL}.
 	 * @param from the time to start measuring from
 	 */
 	public double outage(String client, double from) {

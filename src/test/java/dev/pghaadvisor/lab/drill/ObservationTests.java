@@ -22,8 +22,8 @@ class ObservationTests {
 		Observation seen = attempts("pool 1 99.8 99.9 ok a", "pool 2 100.0 105.0 failed 08006", "pool 3 110 110.4 ok b",
 				"pool 4 129.8 129.9 ok b", "transaction 1 99.9 129.9 ok a");
 		assertThat(seen.outage("pool", 98)).isCloseTo(30, within(0.01));
-		assertThat(attempts("pool 1 99.8 99.9 ok a", "pool 2 110 110.4 ok b", "pool 3 113 113.1 ok b", "pool 4 115 115.5 ok b",
-				"pool 5 129.8 130 failed 08006")
+		assertThat(attempts("pool 1 99.8 99.9 ok a", "pool 2 110 110.4 ok b", "pool 3 113 113.1 ok b",
+				"pool 4 115 115.5 ok b", "pool 5 129.8 130 failed 08006")
 			.outage("pool", 98)).isCloseTo(14.5, within(0.01));
 	}
 

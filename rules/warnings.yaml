@@ -65,7 +65,7 @@
 - id: one-replica-only
   when: { failover: [automatic], hosts: [two-and-witness] }
   then: { warn: { message: "You only have one replica, so losing a database host leaves one copy of the data.", change: "Replace a failed host immediately, or make the witness a third database host.", harm: serious, fix: { hosts: three } } }
-  because: The witness only runs etcd and has no copy of the data. Until the failed host is back and fully in sync, another failure will cause an outage. If the last host's disk fails, the data is lost.
+  because: The witness runs no database. Until the failed host is back and fully in sync, another failure will cause an outage. If the last host's disk fails, only a backup can bring the data back.
   sources: [etcd-faq, judgement]
 - id: etcd-beside-heavy-writes
   when: { design: [simple], hosts: [two-and-witness, three, five], write-load: [heavy] }
@@ -116,7 +116,7 @@
 - id: one-replica-in-the-other-site
   when: { sites: [two-and-witness], hosts: [three] }
   then: { warn: { message: "You only have one replica, so losing a database host leaves one copy of the data.", change: "With five hosts, each data centre has two copies.", harm: serious, fix: { hosts: five } } }
-  because: The witness only runs etcd and has no copy of the data.
+  because: The witness runs no database.
   sources: [etcd-faq]
 - id: witness-site-only-votes
   when: { failover: [automatic], sites: [two-and-witness] }
@@ -449,7 +449,7 @@
 - id: two-sites-need-a-witness
   when: { design: [simple, full], sites: [two], rpo: [zero], hosts: [three, two-and-witness, five, eight-or-more] }
   then: { suggest: { message: "Add a small witness at a third site.", change: "Then choose “Two plus witness” for the sites. You won't lose a commit if either data centre fails.", fix: { sites: two-and-witness, hosts: five } } }
-  because: The witness only runs etcd and has no copy of the data.
+  because: The witness runs no database.
   sources: [patroni-multi-dc]
 - id: kubernetes-has-operators
   when: { platform: [kubernetes] }

@@ -52,6 +52,7 @@ class PlanTests(unittest.TestCase):
         moved = plan("de de eb", "de de - eb")
         self.assertEqual(moved["stop"], {"former-h3": ["pgbackrest.service"]})
         self.assertEqual(moved["stop_etcd"], ["former-h3"])
+        self.assertIn("backups stay on h3, so you can no longer restore", " ".join(moved["preview"]))
 
     def test_a_new_replica_stops_nothing(self):
         result = plan("de de de", "de de de d")

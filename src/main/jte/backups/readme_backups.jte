@@ -91,6 +91,12 @@ If the backup host is lost, install a machine with the same name and address, ru
 
 
 Upgrade pgBackRest on all hosts together, because the versions must match. The pgBackRest certificates last ten years. To renew them, delete `secrets/backup-*.pem`, then run `prepare.sh` and `site.yml`.
+
+### Move the backups
+
+A new host starts with an empty repository, which ends all earlier restore points. To keep them, run `systemctl stop pgbackrest pg-ha-backup.timer` on the old host. Then move its disk or copy `/var/lib/pgbackrest` to the new host, before you run the playbook. The files must belong to `postgres`. The leader queues its WAL meanwhile.
+
+If you have already moved, the old files still work with `secrets/backup-passphrase`. To restore from them, stop the same two units on the new host, put its folder aside, copy the old one into its place, and start them again. The lab hasn't tested these steps.
 @else
 To change the access key, replace the two files in `secrets/`, then run `prepare.sh` and `site.yml`.
 @endif

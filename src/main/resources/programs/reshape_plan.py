@@ -174,6 +174,11 @@ class Plan:
             lost = [role for role in ("haproxy", "postgresql", "etcd") if host.loses(role)]
             if lost:
                 lines.append(f"{host.name} stops running {', '.join(lost)}. No database is deleted.")
+            if host.loses("pgbackrest"):
+                lines.append(
+                    f"The backups stay on {host.name}, so you can no longer restore to an earlier time. "
+                    'To keep them, first read "Move the backups" in OPERATIONS.md.'
+                )
             if host.loses("haproxy") and (host.saw("vip") or not self.new["vip"]):
                 lines.append(f"Connections through HAProxy on {host.name} are closed.")
         if self.leader in self.removed:

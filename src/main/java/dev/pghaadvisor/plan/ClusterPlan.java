@@ -126,7 +126,7 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 			throw new IllegalArgumentException("The inventory has " + inventory.hosts().size() + " hosts, but "
 					+ shape.size() + " needs " + shape.nodes().hosts());
 		}
-		Advice advice = FailoverLimits.fit(ruled, inventory);
+		Advice advice = FailoverLimits.fit(ruled, shape, inventory);
 		Settings settings = advice.settings();
 		List<Part> present = parts.stream().filter((part) -> part.isIn(shape, settings)).toList();
 		PatroniTimers patroni = PatroniTimers.of(settings);

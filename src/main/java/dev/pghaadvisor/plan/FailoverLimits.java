@@ -8,6 +8,7 @@ import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.OwnSetting;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.text.Messages;
 
@@ -31,12 +32,18 @@ public final class FailoverLimits {
 	private FailoverLimits() {
 	}
 
-	/** The rules don't see the user's own settings. */
-	static Advice fit(Advice advice, Inventory inventory) {
-		if (!advice.settings().value(Synchronous.MODE) || unsafeSettings(inventory, true).isEmpty()) {
+	/** The rules see neither the user's own settings nor the hosts' roles. */
+	static Advice fit(Advice advice, Shape shape, Inventory inventory) {
+		if (!advice.settings().value(Synchronous.MODE)) {
 			return advice;
 		}
-		int restart = Math.max(RESTART, advice.settings().value(PatroniTimers.PRIMARY_START_TIMEOUT));
+		int ruled = advice.settings().value(PatroniTimers.PRIMARY_START_TIMEOUT);
+		int restart = (ruled == 0) ? RESTART : ruled;
+		if (unsafeSettings(inventory, true).isEmpty()) {
+			return (ruled == 0 && shape.nodes().databases() == 2 && advice.settings().value(Synchronous.STRICT))
+					? advice.overriding(Map.of(PatroniTimers.PRIMARY_START_TIMEOUT.id(), String.valueOf(restart)), Messages.text("setting.no-spare-replica"))
+					: advice;
+		}
 		return advice.overriding(
 				Map.of(ClusterPlan.MAXIMUM_LAG_ON_FAILOVER.id(), String.valueOf(LAG),
 						PatroniTimers.PRIMARY_START_TIMEOUT.id(), String.valueOf(restart)),

@@ -5,6 +5,7 @@ Runs until ~/writer.stop exists, and prints the same JSON object as writer.py.
 
 import contextlib
 import json
+import os
 import time
 import uuid
 from collections import Counter
@@ -19,7 +20,7 @@ from writer import longest_outage
 OPTIONS = "connect_timeout=2 tcp_user_timeout=3000 keepalives_idle=2 keepalives_interval=1"
 TRANSACTION = "UPDATE pgbench_accounts SET abalance = abalance + 1 WHERE aid = %s; INSERT INTO receipts VALUES (%s)"
 SESSIONS = 4
-PAUSE = 0.01
+PAUSE = float(os.environ.get("WRITER_PAUSE", "0.01"))
 STOP = Path.home() / "writer.stop"
 
 acknowledged: dict[str, float] = {}

@@ -1,0 +1,3 @@
+deploy
+within 60 pgbench -iq
+sql 'CREATE TABLE loaded (line text)'

@@ -1,0 +1,2 @@
+use synchronous 'rpo: zero'
+all_cases

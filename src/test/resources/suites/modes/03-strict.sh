@@ -1,0 +1,2 @@
+use strict 'rpo: seconds, replication: strict'
+all_cases

@@ -1,0 +1,6 @@
+# Runs the three replication modes through the same six failures, and strict mode through its emergencies.
+answers:
+  derive: all
+  replication: by-need
+inventory:
+  walDiskGb: 4

@@ -47,3 +47,21 @@ class StrictTests(HostTest):
         self.assertEqual(self.limits(), (0, 2**40))
         self.member["pause"], self.present["primary_start_timeout"] = False, 120
         self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (120, 2**40))
+
+    def test_only_this_clusters_sessions_without_a_postmaster_are_orphans(self):
+        self.data.mkdir()
+        self.addCleanup(setattr, strict, "PROCESSES", strict.PROCESSES)
+        strict.PROCESSES = self.folder / "proc"
+        for pid, parent, name, title, folder in (
+            (1, 0, "systemd", "/sbin/init", self.folder),
+            (2, 1, "postgres", "/usr/bin/postgres -D .", self.data),
+            (3, 2, "postgres", "postgres: main: app idle", self.data),
+            (4, 1, "postgres", "postgres: main: app UPDATE", self.data),
+            (5, 1, "postgres", "postgres: other: app UPDATE", self.folder),
+        ):
+            process = strict.PROCESSES / str(pid)
+            process.mkdir(parents=True)
+            (process / "cwd").symlink_to(folder)
+            for file, text in {"cmdline": title, "comm": name, "stat": f"{pid} ({name}) R {parent} 0"}.items():
+                (process / file).write_text(text)
+        self.assertEqual(strict.orphans(self.data), [4])

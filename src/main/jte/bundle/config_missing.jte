@@ -14,7 +14,7 @@ The timers, health checks, TLS and replication are the same${cluster.addOns().po
 | a timer that repairs a diverged replica | If a replica doesn't stream after a failover, restart Patroni there. |
 @endif
 @if(cluster.plan().synchronous().strict() && cluster.plan().patroni().primaryStartTimeout() == 0)
-| a timer that restarts a crashed leader in place while only one replica streams | After such a crash, commits wait until the old leader is rewound. To avoid that, set `primary_start_timeout` to 60 while you have only one replica. |
+| a service that restarts a crashed leader in place while only one replica streams | After such a crash, commits wait until the old leader is rewound. A `primary_start_timeout` of 60 during maintenance avoids that, unless a busy session outlives the crash. |
 @endif
 @if(cluster.addOns().pooled())
 | a watcher for PgBouncer, and ${cluster.direct() ? "a check of it for the VIP" : "switchovers that only pause pooled clients"} | A hanging PgBouncer causes no failover, and a switchover closes pooled sessions. |

@@ -238,10 +238,10 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Stop the timer of strict mode
+    - name: Stop the service of strict mode
       ansible.builtin.command: # noqa: command-instead-of-module
-        cmd: systemctl disable --now pg-ha-strict.timer
-        removes: /etc/systemd/system/timers.target.wants/pg-ha-strict.timer
+        cmd: systemctl disable --now pg-ha-strict.service
+        removes: /etc/systemd/system/multi-user.target.wants/pg-ha-strict.service
       when: not topology.replication.strict
 
     # This comes last, because the first file tells pg-ha-cluster that earlier files turned strict mode on.

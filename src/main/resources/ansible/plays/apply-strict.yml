@@ -3,7 +3,7 @@
   any_errors_fatal: true
   gather_facts: false
   tasks:
-    - name: Start the timer
-      ansible.builtin.command: /usr/local/sbin/pg-ha-serve pg-ha-strict.timer
+    - name: Start the service
+      ansible.builtin.command: /usr/local/sbin/pg-ha-serve pg-ha-strict.service
       register: serve
       changed_when: serve.stdout != ""

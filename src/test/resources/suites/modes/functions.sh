@@ -82,12 +82,12 @@ maintenance() {
 	sql "CREATE TABLE updated AS SELECT lpad('', 1000) AS text FROM generate_series(1, 400000)"
 	on "$harmed" 'systemctl stop patroni'
 	superuser "$first" CHECKPOINT
-	sleep 22
+	sleep 15
 	start_load
 	on "$first" "systemd-run -q --uid=postgres psql -X -d app -c 'UPDATE updated SET text = text'"
 	sleep 3
 	fail kill_postmaster "$first"
-	record maintenance "$(promised)"
+	record maintenance 60
 	! is_strict || leads "$first"
 	on "$harmed" 'systemctl start patroni'
 	sql 'DROP TABLE updated'

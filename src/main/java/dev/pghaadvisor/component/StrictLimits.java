@@ -30,7 +30,9 @@ final class StrictLimits implements Component {
 	@Override
 	public void install(HostView host, HostFiles.Builder files) {
 		if (host.is(Role.POSTGRESQL)) {
-			files.program("/usr/local/sbin/pg-ha-strict", "strict").timer("pg-ha-strict", "timer", "service");
+			files.program("/usr/local/sbin/pg-ha-strict", "strict")
+				.unit("/etc/systemd/system/pg-ha-strict.service", "service")
+				.service("pg-ha-strict.service");
 		}
 	}
 

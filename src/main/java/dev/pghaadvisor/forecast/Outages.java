@@ -45,7 +45,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		}
 		return Optional.ofNullable(switch (scenario) {
 			case POSTGRES_CRASH -> noting(crash(), this.synchronous.on(), "outage.standbys-unlisted");
-			case LEADER_POWEROFF -> hostFailed(" " + Messages.text(this.synchronous.strict() ? "outage.slow-replica" : "outage.lag-limit"));
+			case LEADER_POWEROFF ->
+				hostFailed(" " + Messages.text(this.synchronous.strict() ? "outage.slow-replica" : "outage.lag-limit"));
 			case LEADER_NETSPLIT ->
 				hostFailed(" The isolated leader stops accepting writes before its key can expire.");
 			case LEADER_FREEZE -> hostFailed(" To the other hosts, hung processes look like a failed host.");
@@ -95,7 +96,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 			Outage failover = bounded(this.steps.noticed().then(this.steps.race()).then(this.steps.arrival()),
 					"Patroni detects the crash within loop_wait = %d s and fails over immediately. %s"
 						.formatted(timers.loopWait(), entryPoint().arrivalWords(this.steps.arrival())));
-			return noting(failover, this.synchronous.strict(), this.shape.platform().installed() ? "outage.restart-without-spare" : "outage.rewind-without-spare");
+			return noting(failover, this.synchronous.strict(),
+					this.shape.platform().installed() ? "outage.restart-without-spare" : "outage.rewind-without-spare");
 		}
 		return bounded(this.steps.restart(),
 				("Patroni detects the crash within loop_wait = %d s and restarts PostgreSQL on the same host. "

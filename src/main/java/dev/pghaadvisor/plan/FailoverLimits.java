@@ -41,7 +41,8 @@ public final class FailoverLimits {
 		int restart = (ruled == 0) ? RESTART : ruled;
 		if (unsafeSettings(inventory, true).isEmpty()) {
 			return (ruled == 0 && shape.nodes().databases() == 2 && advice.settings().value(Synchronous.STRICT))
-					? advice.overriding(Map.of(PatroniTimers.PRIMARY_START_TIMEOUT.id(), String.valueOf(restart)), Messages.text("setting.no-spare-replica"))
+					? advice.overriding(Map.of(PatroniTimers.PRIMARY_START_TIMEOUT.id(), String.valueOf(restart)),
+							Messages.text("setting.no-spare-replica"))
 					: advice;
 		}
 		return advice.overriding(

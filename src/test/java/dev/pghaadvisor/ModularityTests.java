@@ -3,6 +3,7 @@ package dev.pghaadvisor;
 import java.util.ArrayList;
 import java.util.List;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaType;
@@ -11,7 +12,9 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import dev.brokenfixture.BrokenFixture;
 import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
+import dev.pghaadvisor.plan.shape.Nodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,6 +73,20 @@ class ModularityTests {
 			.flatMap((code) -> code.getParameterTypes().stream())
 			.map(JavaType::getName)).isNotEmpty()
 			.noneMatch((type) -> type.matches("java.util.Map<java.lang.String, (\\?|java.lang.Object)>"));
+	}
+
+	@Test
+	void reportsTakeTheirFactsFromTheAssessment() {
+		ArchRuleDefinition.noClasses()
+			.should()
+			.accessTargetWhere(DescribedPredicate.describe("calculates a forecast",
+					(access) -> access.getTargetOwner().getPackageName().equals(Assessment.class.getPackageName())
+							&& access.getName()
+								.matches("<init>|of|on|assuming|usual|alone|deciding|statuses|aroundBalancer")
+							|| access.getTargetOwner().isEquivalentTo(Nodes.class)
+									&& access.getName().startsWith("survives")))
+			.check(new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
+				.importPackages("dev.pghaadvisor.report"));
 	}
 
 	@Test

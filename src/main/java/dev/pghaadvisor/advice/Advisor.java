@@ -11,9 +11,8 @@ import java.util.stream.Collectors;
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.layout.LayoutNotices;
 import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.forecast.ClusterFacts;
-import dev.pghaadvisor.forecast.Forecasts;
-import dev.pghaadvisor.forecast.Requirements;
+import dev.pghaadvisor.forecast.Assessment;
+import dev.pghaadvisor.forecast.TypedAssumptions;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -24,7 +23,6 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.Advice;
-import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleFileException;
 import org.jspecify.annotations.Nullable;
@@ -84,9 +82,9 @@ public final class Advisor {
 		return this.ruleBook.questionnaire();
 	}
 
-	public List<Finding> warnings(ClusterPlan plan) {
-		return PlanWarnings.of(this.ruleBook, plan, Forecasts.deciding(ClusterFacts.of(plan)),
-				Requirements.statuses(plan));
+	/** Judges a cluster that is already planned. */
+	public Evaluation evaluate(ClusterPlan plan) {
+		return Evaluation.of(this.ruleBook, Assessment.of(plan), List.of());
 	}
 
 	public Effort effort() {
@@ -135,20 +133,29 @@ public final class Advisor {
 		Intent intent = Planner.read(this.ruleBook, Answers.of(questionnaire(), answers), inventory);
 		return Planner.of(this.ruleBook, intent).map((planner) -> {
 			ClusterPlan plan = planner.plan();
-			return Evaluation.of(this.ruleBook, plan, planner.notices(plan));
+			return Evaluation.of(this.ruleBook, Assessment.of(plan), planner.notices(plan));
 		}).orElseGet(() -> Evaluation.blocked(this.ruleBook.advise(intent.answers())));
 	}
 
 	/** Counts the targets that a new cluster would miss, without planning it in full. */
-	public int missed(Map<String, String> answers) {
+	public int missed(Map<String, String> answers, TypedAssumptions typed) {
 		return Planner.of(this.ruleBook, Planner.read(this.ruleBook, Answers.of(questionnaire(), answers), Map.of()))
-			.map((planner) -> planner.trial().missed().size())
+			.map((planner) -> planner.trial().assuming(typed).missed().size())
 			.orElse(0);
 	}
 
 	/** Like {@link #evaluate}, with an explanation that is calculated on demand. */
 	public Recommendation consult(Map<String, String> answers, Map<String, ?> inventory) {
 		return explain(evaluate(answers, inventory));
+	}
+
+	/**
+	 * Judges the same cluster with the user's assumptions, which never choose a layout.
+	 */
+	public Recommendation assuming(Recommendation recommendation, TypedAssumptions typed) {
+		Assessment cluster = recommendation.assessment();
+		return (cluster == null || cluster.typed().equals(typed)) ? recommendation
+				: explain(Evaluation.of(this.ruleBook, cluster.assuming(typed), recommendation.evaluation().notices()));
 	}
 
 	private Recommendation explain(Evaluation evaluation) {
@@ -169,7 +176,8 @@ public final class Advisor {
 		SmallZip.refusal(plan).ifPresent((reason) -> {
 			throw new SmallZip.RefusedException(reason);
 		});
-		Evaluation small = Evaluation.of(this.ruleBook, SmallZip.plan(plan), recommendation.evaluation().notices());
+		Evaluation small = Evaluation.of(this.ruleBook, Assessment.of(SmallZip.plan(plan)),
+				recommendation.evaluation().notices());
 		return new Recommendation(small,
 				new Explanation(this.ruleBook, this.measurements, small, recommendation.evaluation(), this.effort));
 	}
@@ -181,7 +189,8 @@ public final class Advisor {
 			return recommendation;
 		}
 		return explain(Evaluation.of(this.ruleBook,
-				Components.plan(plan.advice(), plan.shape(), plan.inventory().withExampleAddresses(plan.shape())),
+				Assessment.of(Components.plan(plan.advice(), plan.shape(),
+						plan.inventory().withExampleAddresses(plan.shape()))),
 				recommendation.evaluation().notices().stream().map(LayoutNotices::anonymous).toList()));
 	}
 

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.ClusterFacts;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
@@ -71,20 +72,21 @@ final class DatedMeasurements {
 	}
 
 	/** Combines a design's forecasts with the measurements from an identical cluster. */
-	DesignForecast designForecast(ClusterFacts facts, @Nullable Balancer balancer) {
+	DesignForecast designForecast(Assessment cluster, @Nullable Balancer balancer) {
+		ClusterFacts facts = cluster.facts();
 		Shape shape = facts.shape();
 		List<Forecast> forecasts = Forecasts.of(facts);
 		if (!facts.isAsGenerated()) {
 			// Other timers affect outage times, and no recording covers them.
-			return new DesignForecast(shape, forecasts, List.of());
+			return new DesignForecast(cluster, forecasts, List.of());
 		}
 		Timers timers = Timers.of(facts.patroni(), facts.synchronous(), balancer, facts.probes());
 		Shape recorded = shape.withoutAddOns();
 		List<String> sentences = new ArrayList<>();
 		this.measurements.of(recorded, timers)
 			.forEach((one) -> sentences.addAll(sentences(one.evidence(), shape.addOns())));
-		return new DesignForecast(shape, this.measurements.beside(forecasts, recorded, timers, this::withEarlierFiles),
-				sentences);
+		return new DesignForecast(cluster,
+				this.measurements.beside(forecasts, recorded, timers, this::withEarlierFiles), sentences);
 	}
 
 	private List<String> sentences(Evidence evidence, AddOns addOns) {
@@ -108,7 +110,7 @@ final class DatedMeasurements {
 			.map(DatedMeasurements::afterPause)
 			.filter((sentence) -> !sentence.isEmpty())
 			.forEach(sentences::add);
-		if (!evidence.options().containsKey("backups") && !addOns.equals(AddOns.NONE)) {
+		if (!evidence.versions().containsKey("pgbackrest") && !addOns.equals(AddOns.NONE)) {
 			sentences.add("These runs had no pooler, backups or monitoring.");
 		}
 		else if (addOns.pooled()) {

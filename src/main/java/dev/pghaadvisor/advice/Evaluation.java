@@ -5,9 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.forecast.ClusterFacts;
-import dev.pghaadvisor.forecast.Forecast;
-import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.forecast.Requirements;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -21,31 +19,33 @@ import org.jspecify.annotations.Nullable;
  * alternatives: see {@link Explanation}.
  *
  * @param advice the result of the rules
- * @param plan the cluster, or null if the advice is blocked
- * @param forecasts the forecasts that the verdicts depend on, without the lab's runs
+ * @param assessment the cluster and its facts, or null if the advice is blocked
  * @param notices how the plan differs from the rules' advice
  * @param risks the warnings of the rules, the components and the forecasts
  * @param requirements the verdict on each requirement, or empty if the advice is blocked
  */
-public record Evaluation(Advice advice, @Nullable ClusterPlan plan, List<Forecast> forecasts, List<Finding> notices,
-		List<Finding> risks, List<Requirement> requirements) {
+public record Evaluation(Advice advice, @Nullable Assessment assessment, List<Finding> notices, List<Finding> risks,
+		List<Requirement> requirements) {
 
 	public Evaluation {
-		forecasts = List.copyOf(forecasts);
 		notices = List.copyOf(notices);
 		risks = List.copyOf(risks);
 		requirements = List.copyOf(requirements);
 	}
 
 	static Evaluation blocked(Advice advice) {
-		return new Evaluation(advice, null, List.of(), List.of(), advice.warnings(), List.of());
+		return new Evaluation(advice, null, List.of(), advice.warnings(), List.of());
 	}
 
-	static Evaluation of(RuleBook book, ClusterPlan plan, List<Finding> notices) {
-		List<Forecast> forecasts = Forecasts.deciding(ClusterFacts.of(plan));
-		List<Requirement> requirements = Requirements.of(plan);
-		return new Evaluation(plan.advice(), plan, forecasts, notices,
-				PlanWarnings.of(book, plan, forecasts, statuses(requirements)), requirements);
+	static Evaluation of(RuleBook book, Assessment cluster, List<Finding> notices) {
+		List<Requirement> requirements = Requirements.of(cluster);
+		return new Evaluation(cluster.plan().advice(), cluster, notices,
+				PlanWarnings.of(book, cluster, statuses(requirements)), requirements);
+	}
+
+	/** The cluster, or null if the advice is blocked. */
+	public @Nullable ClusterPlan plan() {
+		return (this.assessment != null) ? this.assessment.plan() : null;
 	}
 
 	static Map<String, Requirement.Status> statuses(List<Requirement> requirements) {

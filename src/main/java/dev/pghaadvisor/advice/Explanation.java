@@ -5,15 +5,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.layout.OwnLayout;
-import dev.pghaadvisor.forecast.ClusterFacts;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Requirement;
-import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.plan.shape.Balancer;
-import dev.pghaadvisor.plan.shape.Footprint;
-import dev.pghaadvisor.plan.shape.Nodes;
-import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Counterfactual;
@@ -36,7 +33,11 @@ public final class Explanation {
 
 	private final Supplier<List<Counterfactual>> counterfactuals;
 
-	private final Supplier<List<DesignForecast>> designForecasts;
+	private final Supplier<Optional<Assessment>> otherDesign;
+
+	private final Supplier<Optional<DesignForecast>> ownForecast;
+
+	private final Supplier<Optional<DesignForecast>> otherForecast;
 
 	private final Supplier<List<SizeOption>> sizeOptions;
 
@@ -46,6 +47,8 @@ public final class Explanation {
 
 	private final List<Requirement> ofFullBundle;
 
+	private final List<Requirement> requirements;
+
 	private final boolean smallZip;
 
 	/**
@@ -53,25 +56,32 @@ public final class Explanation {
 	 */
 	Explanation(RuleBook book, DatedMeasurements measurements, Evaluation evaluation, Evaluation full, Effort effort) {
 		this.ofFullBundle = full.requirements();
+		this.requirements = evaluation.requirements();
 		this.book = book;
 		Advice advice = evaluation.advice();
 		// If the design is already fixed, different answers can't change it.
 		this.counterfactuals = SingletonSupplier
 			.of(() -> advice.given().isPresent() ? List.of() : List.copyOf(book.counterfactuals(advice.answers())));
-		ClusterPlan plan = evaluation.plan();
-		this.smallZip = plan != null && plan.shape().platform().smallZip();
-		if (plan == null) {
-			this.designForecasts = List::of;
+		Assessment cluster = evaluation.assessment();
+		this.smallZip = cluster != null && cluster.shape().platform().smallZip();
+		if (cluster == null) {
+			this.otherDesign = Optional::empty;
+			this.ownForecast = Optional::empty;
+			this.otherForecast = Optional::empty;
 			this.sizeOptions = List::of;
 			this.remedies = null;
 			this.tradeOffs = null;
 			return;
 		}
 		Supplier<Settings> others = SingletonSupplier
-			.of(() -> book.settings(advice.answers(), plan.shape().design().other()));
-		this.designForecasts = SingletonSupplier.of(() -> designForecasts(measurements, plan, others.get()));
-		this.sizeOptions = SingletonSupplier.of(() -> SizeOptions.of(plan, others.get()));
-		ClusterPlan whole = Objects.requireNonNull(full.plan());
+			.of(() -> book.settings(advice.answers(), cluster.shape().design().other()));
+		this.otherDesign = SingletonSupplier.of(() -> OtherDesign.of(cluster, others.get()));
+		this.ownForecast = SingletonSupplier
+			.of(() -> Optional.of(measurements.designForecast(cluster, cluster.plan().balancer())));
+		this.otherForecast = SingletonSupplier.of(() -> otherDesign().map((other) -> measurements.designForecast(other,
+				other.shape().entry().balanced() ? others.get().value(Balancer.CHOICE).orElse(null) : null)));
+		this.sizeOptions = SingletonSupplier.of(() -> SizeOptions.of(cluster, others.get()));
+		Assessment whole = Objects.requireNonNull(full.assessment());
 		this.tradeOffs = new TradeOffs(book, full, whole, new Trials(book, whole, effort));
 		this.remedies = new Remedies(this.tradeOffs);
 	}
@@ -86,7 +96,17 @@ public final class Explanation {
 	 * design.
 	 */
 	public List<DesignForecast> designForecasts() {
-		return this.designForecasts.get();
+		return Stream.concat(ownForecast().stream(), this.otherForecast.get().stream()).toList();
+	}
+
+	/** The plan's forecasts beside the lab's runs, or empty if the advice is blocked. */
+	public Optional<DesignForecast> ownForecast() {
+		return this.ownForecast.get();
+	}
+
+	/** The same cluster in the other design, if the answers allow that design. */
+	public Optional<Assessment> otherDesign() {
+		return this.otherDesign.get();
 	}
 
 	/** The design for other answers, or null if they rule out both. */
@@ -107,6 +127,20 @@ public final class Explanation {
 		return (this.remedies != null) ? this.remedies.of(requirement) : Optional.empty();
 	}
 
+	/**
+	 * The remedy for the requirement that a warning is about, if the warning itself
+	 * advises something else.
+	 */
+	public Optional<Remedy> remedy(Finding warning) {
+		Map<String, String> own = warning.effect().fix();
+		return this.requirements.stream()
+			.filter((one) -> Shortfalls.isAbout(warning, one) || !own.isEmpty()
+					&& this.book.traits(warning.rule()).denies().filter(one.question()::equals).isPresent())
+			.findFirst()
+			.flatMap(this::remedy)
+			.filter((remedy) -> own.isEmpty() || !own.equals(remedy.answers()));
+	}
+
 	/** What a warning's fix gives up, or empty if the fix wouldn't remove the warning. */
 	public Optional<List<Message>> tradeOff(Finding warning) {
 		return (this.tradeOffs != null) ? this.tradeOffs.ofFix(warning) : Optional.of(List.of());
@@ -115,21 +149,6 @@ public final class Explanation {
 	/** A smaller cluster with the same verdicts and the same estimate. */
 	public Optional<Remedy> fewerHosts() {
 		return Optional.ofNullable(this.tradeOffs).flatMap(FewerHosts::of);
-	}
-
-	private static List<DesignForecast> designForecasts(DatedMeasurements measurements, ClusterPlan plan,
-			Settings others) {
-		DesignForecast own = measurements.designForecast(ClusterFacts.of(plan), plan.balancer());
-		Design other = plan.shape().design().other();
-		if (plan.shape().single() || others.value(Footprint.CHOICE).design() != other) {
-			return List.of(own);
-		}
-		Shape ruled = Shape.of(other, others).with(plan.shape().platform().kind());
-		Shape shape = plan.shape().hasExistingEtcd() ? ruled.with(new Nodes(OwnLayout.withoutEtcd(ruled.nodes(), 0)))
-				: ruled;
-		Balancer balancer = shape.entry().balanced() ? others.value(Balancer.CHOICE).orElse(null) : null;
-		return List.of(own,
-				measurements.designForecast(ClusterFacts.of(shape, others, plan.inventory().probes()), balancer));
 	}
 
 }

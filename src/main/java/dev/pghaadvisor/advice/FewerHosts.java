@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.layout.BestSize;
 import dev.pghaadvisor.advice.layout.Trial;
-import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.Requirement.Status;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
@@ -27,7 +26,7 @@ final class FewerHosts {
 	static Optional<Remedy> of(TradeOffs tradeOffs) {
 		ClusterPlan plan = tradeOffs.plan();
 		Map<String, Status> verdicts = Evaluation.statuses(tradeOffs.now().requirements());
-		String percent = Availability.of(plan, plan.shape(), tradeOffs.now().forecasts()).percent();
+		String percent = tradeOffs.cluster().availability().percent();
 		return Stream.of(HostsAvailable.THREE, HostsAvailable.FIVE)
 			.filter((limit) -> limit.most() < plan.hosts().size() && plan.advice().given().isEmpty())
 			.flatMap((limit) -> answers(plan, limit).stream())

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.layout.BestSize;
-import dev.pghaadvisor.forecast.Forecast;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Requirement.Status;
 import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -39,7 +39,8 @@ final class PlanWarnings {
 	private PlanWarnings() {
 	}
 
-	static List<Finding> of(RuleBook book, ClusterPlan plan, List<Forecast> forecasts, Map<String, Status> verdicts) {
+	static List<Finding> of(RuleBook book, Assessment cluster, Map<String, Status> verdicts) {
+		ClusterPlan plan = cluster.plan();
 		List<Finding> warnings = new ArrayList<>();
 		ruled(book, plan).filter((finding) -> applies(finding, plan))
 			.filter((finding) -> book.traits(finding.rule()).denies().map(verdicts::get).orElse(null) != Status.MET)
@@ -47,7 +48,7 @@ final class PlanWarnings {
 			.sorted(Comparator.comparing((finding) -> rank(book, finding)))
 			.forEach((finding) -> warnings.add(weighed(book, finding, plan.advice().answers())));
 		plan.parts().forEach((part) -> warnings.addAll(part.concerns(plan)));
-		warnings.addAll(Shortfalls.of(plan, forecasts));
+		warnings.addAll(Shortfalls.of(cluster));
 		return warnings;
 	}
 

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import dev.pghaadvisor.advice.layout.LayoutNotices;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -24,6 +25,11 @@ public record Recommendation(Evaluation evaluation, Explanation explanation) {
 	/** The cluster, or null if the advice is blocked. */
 	public @Nullable ClusterPlan plan() {
 		return this.evaluation.plan();
+	}
+
+	/** The cluster's facts, or null if the advice is blocked. */
+	public @Nullable Assessment assessment() {
+		return this.evaluation.assessment();
 	}
 
 	public List<Finding> warnings() {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Random;
 
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -103,7 +104,8 @@ public final class Rehearsal {
 			return;
 		}
 		ClusterPlan plan = Components.plan(advice, Inventory.example(Shape.of(advice)));
-		Shortfalls.of(plan, Forecasts.of(plan));
+		Forecasts.of(plan);
+		Shortfalls.of(Assessment.of(plan));
 		OtherSite.of(plan).ifPresent(OtherSite::plan);
 		if (plan.shape().single()) {
 			return;

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.layout.Presets;
+import dev.pghaadvisor.forecast.Assessment;
+import dev.pghaadvisor.forecast.ClusterFacts;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
@@ -32,11 +34,11 @@ final class SizeOptions {
 	 * size has less downtime.
 	 * @param others the settings for the other design
 	 */
-	static List<SizeOption> of(ClusterPlan plan, Settings others) {
-		Shape chosen = plan.shape();
+	static List<SizeOption> of(Assessment cluster, Settings others) {
+		Shape chosen = cluster.shape();
 		List<SizeOption> sizeOptions = new ArrayList<>();
 		double least = Double.MAX_VALUE;
-		for (SizeOption sizeOption : allowed(plan, others)) {
+		for (SizeOption sizeOption : allowed(cluster, others)) {
 			if (sizeOption.secondsPerYear() <= least || sizeOption.shape().nodes().equals(chosen.nodes())) {
 				sizeOptions.add(sizeOption);
 				least = Math.min(least, sizeOption.secondsPerYear());
@@ -45,7 +47,8 @@ final class SizeOptions {
 		return List.copyOf(sizeOptions);
 	}
 
-	private static List<SizeOption> allowed(ClusterPlan plan, Settings others) {
+	private static List<SizeOption> allowed(Assessment cluster, Settings others) {
+		ClusterPlan plan = cluster.plan();
 		Advice advice = plan.advice();
 		Shape chosen = plan.shape();
 		Stream<Nodes> presets = Arrays.stream(Footprint.values())
@@ -56,14 +59,19 @@ final class SizeOptions {
 		return Stream.concat(presets, Stream.of(chosen.nodes()))
 			.distinct()
 			.sorted(Comparator.comparing(Nodes::hosts).thenComparing(Nodes::design))
-			.map((nodes) -> sizeOption(nodes, plan, (nodes.design() == advice.design()) ? advice.settings() : others))
+			.map((nodes) -> sizeOption(nodes, cluster,
+					(nodes.design() == advice.design()) ? advice.settings() : others))
 			.toList();
 	}
 
-	private static SizeOption sizeOption(Nodes nodes, ClusterPlan plan, Settings settings) {
+	private static SizeOption sizeOption(Nodes nodes, Assessment cluster, Settings settings) {
+		if (nodes.equals(cluster.shape().nodes())) {
+			return new SizeOption(cluster);
+		}
 		Shape shape = new Shape(nodes, settings.value(ClientAccess.CHOICE), Platform.of(settings),
 				settings.value(Placement.CHOICE), AddOns.of(settings));
-		return SizeOption.of(plan, shape.with(plan.shape().platform().kind()), settings);
+		return new SizeOption(cluster
+			.on(ClusterFacts.of(shape.with(cluster.shape().platform().kind()), settings, cluster.facts().probes())));
 	}
 
 	/**

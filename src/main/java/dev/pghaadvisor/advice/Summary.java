@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
@@ -46,17 +47,18 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 	}
 
 	static Summary of(Evaluation evaluation) {
-		ClusterPlan plan = evaluation.plan();
+		Assessment cluster = evaluation.assessment();
 		Design design = evaluation.advice().design();
-		if (plan == null || design == null) {
+		if (cluster == null || design == null) {
 			return new Summary("No design fits", 0, List.of(), List.of(), "", "");
 		}
+		ClusterPlan plan = cluster.plan();
 		int second = OtherSite.of(plan).map((other) -> other.shape().nodes().hosts()).orElse(0);
 		return new Summary(
 				(second > 0 && !plan.shape().single()) ? Messages.text("title." + design.id(), machines(plan).count())
 						: title(plan, design) + (plan.shape().extraBackupHost() ? " + 1 for backups" : ""),
 				plan.hosts().size() + second, groups(plan), programs(plan), plan.shape().entry().title(),
-				outage(OutageBound.of(plan, evaluation.forecasts())));
+				outage(cluster.outage()));
 	}
 
 	/** Total number of program instances on all hosts. */

@@ -11,10 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.layout.Trial;
-import dev.pghaadvisor.forecast.Availability;
-import dev.pghaadvisor.forecast.ClusterFacts;
-import dev.pghaadvisor.forecast.Forecast;
-import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.forecast.Requirements;
@@ -29,15 +26,14 @@ import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Message;
 
 /** Says what a suggested change gives up, by comparing the clusters before and after. */
-record TradeOffs(RuleBook book, Evaluation now, ClusterPlan plan, Trials trials) {
+record TradeOffs(RuleBook book, Evaluation now, Assessment cluster, Trials trials) {
 
 	/** The outage bound differs by this much between entry points alone. */
 	private static final int SAME_OUTAGE_SECONDS = 3;
 
 	/** Returns empty if the warning's fix leads to no cluster, or keeps the warning. */
 	Optional<List<Message>> ofFix(Finding warning) {
-		Map<String, String> layout = this.plan.advice().given().isPresent() ? Built.of(this.plan.shape()).toMap()
-				: Map.of();
+		Map<String, String> layout = plan().advice().given().isPresent() ? Built.of(plan().shape()).toMap() : Map.of();
 		return this.trials.of(warning.effect().fix(), layout)
 			.map(this::outcome)
 			.filter((then) -> then.warnings().stream().noneMatch((one) -> one.rule().equals(warning.rule())))
@@ -48,9 +44,12 @@ record TradeOffs(RuleBook book, Evaluation now, ClusterPlan plan, Trials trials)
 		return givenUp(outcome(trial));
 	}
 
+	ClusterPlan plan() {
+		return this.cluster.plan();
+	}
+
 	private Outcome outcome(Trial trial) {
-		List<Forecast> forecasts = Forecasts.deciding(ClusterFacts.of(trial.sketch()));
-		return new Outcome(trial, forecasts, PlanWarnings.of(this.book, trial.sketch(), forecasts, trial.statuses()));
+		return new Outcome(trial, PlanWarnings.of(this.book, trial.assessment(), trial.statuses()));
 	}
 
 	private List<Message> givenUp(Outcome then) {
@@ -63,22 +62,22 @@ record TradeOffs(RuleBook book, Evaluation now, ClusterPlan plan, Trials trials)
 			.collect(Collectors.toSet());
 		new TreeSet<>(then.trial().statuses().keySet()).stream()
 			.filter((question) -> !then.trial().meets(question) && !unmet.contains(question))
-			.forEach((question) -> costs.add(unmet(question, after)));
+			.forEach((question) -> costs.add(unmet(question, then.trial().assessment())));
 		if (unmet.contains("hosts") && changes("second-site", after)) {
 			costs.add(Message.of("trade.beyond-limit"));
 		}
-		if (after.shape().single() && !this.plan.shape().single()) {
+		if (after.shape().single() && !plan().shape().single()) {
 			costs.add(Message.of("trade.failover"));
 		}
-		else if (after.shape().design() == Design.SIMPLE && this.plan.shape().design() == Design.FULL) {
+		else if (after.shape().design() == Design.SIMPLE && plan().shape().design() == Design.FULL) {
 			costs.add(Message.of("trade.haproxy"));
 		}
-		if (after.synchronous().on() && !this.plan.synchronous().on()) {
+		if (after.synchronous().on() && !plan().synchronous().on()) {
 			costs.add(Message.of("trade.commits-wait"));
 		}
-		costs.addAll(figures(after, then.forecasts()));
+		costs.addAll(figures(then.trial().assessment()));
 		// One server has every risk of a cluster, only without these warnings.
-		if (this.plan.shape().single()) {
+		if (plan().shape().single()) {
 			return costs;
 		}
 		Set<String> known = this.now.warnings().stream().map(Finding::rule).collect(Collectors.toSet());
@@ -94,9 +93,9 @@ record TradeOffs(RuleBook book, Evaluation now, ClusterPlan plan, Trials trials)
 	 * A change that sets a target and misses it would seem to contradict itself without
 	 * the reason.
 	 */
-	private Message unmet(String question, ClusterPlan after) {
+	private Message unmet(String question, Assessment after) {
 		Message unmet = Message.of("trade.requirement", Message.of("requirement." + question));
-		if (!changes(question, after)) {
+		if (!changes(question, after.plan())) {
 			return unmet;
 		}
 		return Requirements.of(after)
@@ -108,23 +107,23 @@ record TradeOffs(RuleBook book, Evaluation now, ClusterPlan plan, Trials trials)
 
 	private boolean changes(String question, ClusterPlan after) {
 		return !Objects.equals(after.advice().answers().options().get(question),
-				this.plan.advice().answers().options().get(question));
+				plan().advice().answers().options().get(question));
 	}
 
-	private List<Message> figures(ClusterPlan after, List<Forecast> forecasts) {
+	private List<Message> figures(Assessment after) {
 		List<Message> costs = new ArrayList<>();
-		OutageBound before = OutageBound.of(this.plan, this.now.forecasts());
-		OutageBound outage = OutageBound.of(after, forecasts);
+		OutageBound before = this.cluster.outage();
+		OutageBound outage = after.outage();
 		if (!before.unbounded() && !outage.unbounded() && outage.seconds() > before.seconds() + SAME_OUTAGE_SECONDS) {
 			costs.add(Message.of("trade.outage", outage.seconds(), before.seconds()));
 		}
-		String year = Availability.of(after, after.shape(), forecasts).percent();
-		String yearBefore = Availability.of(this.plan, this.plan.shape(), this.now.forecasts()).percent();
+		String year = after.availability().percent();
+		String yearBefore = this.cluster.availability().percent();
 		if (new BigDecimal(year).compareTo(new BigDecimal(yearBefore)) < 0) {
 			costs.add(Message.of("trade.availability", Double.valueOf(year)));
 		}
-		if (machines(after) > machines(this.plan)) {
-			costs.add(Message.of("trade.machines", machines(after), machines(this.plan)));
+		if (machines(after.plan()) > machines(plan())) {
+			costs.add(Message.of("trade.machines", machines(after.plan()), machines(plan())));
 		}
 		return costs;
 	}
@@ -133,7 +132,7 @@ record TradeOffs(RuleBook book, Evaluation now, ClusterPlan plan, Trials trials)
 		return OtherSite.of(plan).map(OtherSite::total).orElse(plan.allHosts().size());
 	}
 
-	private record Outcome(Trial trial, List<Forecast> forecasts, List<Finding> warnings) {
+	private record Outcome(Trial trial, List<Finding> warnings) {
 	}
 
 }

@@ -8,6 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.layout.Trial;
+import dev.pghaadvisor.forecast.Assessment;
+import dev.pghaadvisor.forecast.TypedAssumptions;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
@@ -23,13 +25,16 @@ final class Trials {
 
 	private final ClusterPlan plan;
 
+	private final TypedAssumptions typed;
+
 	private final Effort effort;
 
 	private final Map<List<Map<String, String>>, Optional<Trial>> tried = new ConcurrentHashMap<>();
 
-	Trials(RuleBook book, ClusterPlan plan, Effort effort) {
+	Trials(RuleBook book, Assessment cluster, Effort effort) {
 		this.book = book;
-		this.plan = plan;
+		this.plan = cluster.plan();
+		this.typed = cluster.typed();
 		this.effort = effort;
 	}
 
@@ -50,7 +55,7 @@ final class Trials {
 				// The answers of a kept layout already have their upgrades.
 				Intent intent = Built.isIn(layout) ? Intent.of(answers, inventory)
 						: Planner.read(this.book, Answers.of(answers.questionnaire(), answers.given()), inventory);
-				return Planner.of(this.book, intent).map(Planner::trial);
+				return Planner.of(this.book, intent).map((planner) -> planner.trial().assuming(this.typed));
 			}
 			catch (InvalidInventoryException ex) {
 				return Optional.empty();

@@ -36,7 +36,7 @@ public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes
 		}
 	}
 
-	private static void check(Event event, @Nullable Double number, boolean needed, int most) {
+	static void check(Event event, @Nullable Double number, boolean needed, int most) {
 		if ((number != null) != needed) {
 			throw new IllegalArgumentException(event.id() + (needed ? " is missing a value" : " has too many values"));
 		}
@@ -48,13 +48,9 @@ public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes
 
 	/** Default assumptions for a plan. */
 	public static Assumptions usual(ClusterPlan plan) {
-		return usual(plan, plan.shape());
-	}
 
-	/** Default assumptions for a plan on other hosts. */
-	static Assumptions usual(ClusterPlan plan, Shape shape) {
 		Answers answers = plan.advice().answers();
-		return usual(shape, answers.get(Team.CHOICE), answers.get(FailureDomains.CHOICE), ServerLoss.of(plan));
+		return usual(plan.shape(), answers.get(Team.CHOICE), answers.get(FailureDomains.CHOICE), ServerLoss.of(plan));
 	}
 
 	static Assumptions usual(Shape shape, Team team, FailureDomains domains, ServerLoss loss) {

@@ -4,12 +4,9 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.questionnaire.Answers;
 
 /**
  * The yearly downtime budget and the expected downtime. All frequencies and repair times
@@ -44,35 +41,6 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 
 	public Availability {
 		terms = List.copyOf(terms);
-	}
-
-	/** Availability of a plan with the default assumptions. */
-	public static Availability of(ClusterPlan plan) {
-		return of(plan, Assumptions.usual(plan));
-	}
-
-	/** Availability of a plan with the user's assumptions. */
-	public static Availability of(ClusterPlan plan, Assumptions assumptions) {
-		return of(plan.advice().answers().get(Promise.CHOICE), plan.shape(), Forecasts.deciding(ClusterFacts.of(plan)),
-				assumptions);
-	}
-
-	/**
-	 * Estimates the availability of a cluster shape without an inventory, so that sizes
-	 * can be compared.
-	 */
-	public static Availability of(ClusterPlan plan, Shape shape, List<Forecast> forecasts) {
-		return of(plan.advice().answers().get(Promise.CHOICE), shape, forecasts, Assumptions.usual(plan, shape));
-	}
-
-	/**
-	 * Estimates the availability on shared hardware. The result is empty if the user
-	 * knows whether the hosts share hardware.
-	 */
-	public static Optional<Availability> onSharedHardware(ClusterPlan plan) {
-		Answers answers = plan.advice().answers();
-		return (answers.get(FailureDomains.CHOICE) != FailureDomains.UNKNOWN) ? Optional.empty() : Optional.of(of(plan,
-				Assumptions.usual(plan.shape(), answers.get(Team.CHOICE), FailureDomains.SHARED, ServerLoss.of(plan))));
 	}
 
 	static Availability of(Promise promise, Shape shape, List<Forecast> forecasts, Assumptions assumptions) {

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Requirement.Status;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.Restore;
@@ -19,7 +18,6 @@ import dev.pghaadvisor.plan.settings.ReadScaling;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
-import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -39,15 +37,18 @@ public final class Requirements {
 
 	private final Shape shape;
 
-	private final List<Forecast> forecasts;
+	private final Assessment cluster;
 
 	private final List<Verdict> verdicts = new ArrayList<>();
 
-	private Requirements(ClusterPlan plan) {
-		this.plan = plan;
-		this.answers = plan.advice().answers();
-		this.shape = plan.shape();
-		this.forecasts = Forecasts.deciding(ClusterFacts.of(plan));
+	private Requirements(Assessment cluster) {
+		this.cluster = cluster;
+		this.plan = cluster.plan();
+		this.answers = this.plan.advice().answers();
+		this.shape = this.plan.shape();
+		if (!this.shape.equals(cluster.shape())) {
+			throw new IllegalArgumentException("Another layout needs its own plan to be judged");
+		}
 	}
 
 	/** A search reads many statuses and no reason. */
@@ -55,24 +56,23 @@ public final class Requirements {
 	}
 
 	public static List<Requirement> of(ClusterPlan plan) {
-		return of(plan, Assumptions.usual(plan));
+		return of(Assessment.of(plan));
 	}
 
-	public static List<Requirement> of(ClusterPlan plan, Assumptions assumptions) {
-		return judge(plan, assumptions).map((one) -> new Requirement(one.question(), one.status(), one.reason().get()))
-			.toList();
+	public static List<Requirement> of(Assessment cluster) {
+		return judge(cluster).map((one) -> new Requirement(one.question(), one.status(), one.reason().get())).toList();
 	}
 
 	/** Each requirement's status by its question, without the reasons. */
-	public static Map<String, Status> statuses(ClusterPlan plan) {
-		return judge(plan, Assumptions.usual(plan)).collect(Collectors.toMap(Verdict::question, Verdict::status));
+	public static Map<String, Status> statuses(Assessment cluster) {
+		return judge(cluster).collect(Collectors.toMap(Verdict::question, Verdict::status));
 	}
 
-	private static Stream<Verdict> judge(ClusterPlan plan, Assumptions assumptions) {
-		Requirements all = new Requirements(plan);
+	private static Stream<Verdict> judge(Assessment cluster) {
+		Requirements all = new Requirements(cluster);
 		all.dataLoss();
 		all.outage();
-		all.availability(assumptions);
+		all.availability();
 		all.hostFailures();
 		all.sites();
 		all.reads();
@@ -84,19 +84,19 @@ public final class Requirements {
 	}
 
 	private void dataLoss() {
-		if (Shortfalls.missesRpo(this.plan)) {
-			missed("rpo", () -> Shortfalls.rpo(this.plan));
+		if (Shortfalls.missesRpo(this.cluster)) {
+			missed("rpo", () -> Shortfalls.rpo(this.cluster));
 			return;
 		}
 		if (this.shape.single()) {
-			switch (ServerLoss.of(this.plan)) {
+			switch (this.cluster.serverLoss()) {
 				case LATEST_COMMITS -> add("rpo", Status.MET, "standby");
 				case UNARCHIVED_WAL -> add("rpo", Status.MET, "archive", Restore.ARCHIVE_TIMEOUT);
 				default -> add("rpo", Status.NOT_COVERED, "own-backups");
 			}
 			return;
 		}
-		DataLoss loss = DataLoss.of(this.plan);
+		DataLoss loss = this.cluster.loss();
 		if (OtherSite.of(this.plan).isPresent() && this.answers.get(Rpo.CHOICE) == Rpo.ZERO) {
 			add("rpo", Status.MISSED, "site");
 		}
@@ -109,11 +109,11 @@ public final class Requirements {
 	}
 
 	private void outage() {
-		if (Shortfalls.missesRto(this.plan, this.forecasts)) {
-			missed("rto", () -> Shortfalls.rto(this.plan, this.forecasts));
+		if (Shortfalls.missesRto(this.cluster)) {
+			missed("rto", () -> Shortfalls.rto(this.cluster));
 			return;
 		}
-		OutageBound bound = OutageBound.of(this.plan, this.forecasts);
+		OutageBound bound = this.cluster.outage();
 		if (bound.unbounded()) {
 			add("rto", Status.NOT_COVERED, "manual");
 		}
@@ -122,8 +122,8 @@ public final class Requirements {
 		}
 	}
 
-	private void availability(Assumptions assumptions) {
-		Availability year = Availability.of(this.answers.get(Promise.CHOICE), this.shape, this.forecasts, assumptions);
+	private void availability() {
+		Availability year = this.cluster.availability();
 		if (year.budgetSeconds() > 0) {
 			add("availability", year.fits() ? Status.MET : Status.MISSED, "estimate", Double.valueOf(year.percent()),
 					Double.valueOf(year.target()));
@@ -132,19 +132,18 @@ public final class Requirements {
 
 	private void hostFailures() {
 		String question = HostFailures.CHOICE.id();
-		Survival survival = new Survival(this.plan);
+		Survival survival = this.cluster.survival();
 		if (!survival.fatalHosts().isEmpty()) {
-			add(question, Status.MISSED, "fatal-hosts", names(survival.fatalHosts(), ", "));
+			add(question, Status.MISSED, "fatal-hosts", Survival.names(survival.fatalHosts()));
 		}
 		else if (this.answers.get(HostFailures.CHOICE) == HostFailures.ONE) {
 			add(question, Status.MET, "any-one");
 		}
 		else if (survival.fatalPairs().isEmpty()) {
-			add(question, Status.MET, "any-two", names(this.plan.hosts(), ", "));
+			add(question, Status.MET, "any-two", Survival.names(survival.hosts()));
 		}
 		else {
-			add(question, Status.MISSED, "fatal-pairs",
-					survival.fatalPairs().stream().map((pair) -> names(pair, " + ")).collect(Collectors.joining(", ")));
+			add(question, Status.MISSED, "fatal-pairs", Survival.namesOfPairs(survival.fatalPairs()));
 		}
 	}
 
@@ -152,8 +151,8 @@ public final class Requirements {
 		if (!this.answers.is("sites", "two", "distant", "two-and-witness", "three")) {
 			return;
 		}
-		if (this.shape.placement() == Placement.THREE_SITES && !this.shape.single()) {
-			List<String> fatal = new Survival(this.plan).fatalSites();
+		if (this.cluster.survival().spansSites()) {
+			List<String> fatal = this.cluster.survival().fatalSites();
 			if (fatal.isEmpty()) {
 				add("sites", Status.MET, "any-one");
 			}
@@ -173,10 +172,9 @@ public final class Requirements {
 	private void reads() {
 		if (this.answers.get(ReadScaling.CHOICE) != ReadScaling.NONE) {
 			String question = ReadScaling.CHOICE.id();
-			if (this.plan.read() != null || this.plan.readRouting().throughBalancer()
-					|| this.plan.readRouting().byDrivers()) {
-				add(question, Status.MET, (this.plan.read() != null) ? "haproxy"
-						: this.plan.readRouting().byDrivers() ? "drivers" : "balancer");
+			ReplicaReads reads = this.cluster.reads();
+			if (reads != ReplicaReads.LEADER) {
+				add(question, Status.MET, (this.shape.design() == Design.FULL) ? "haproxy" : reads.id());
 			}
 			else if (this.plan.hasStandbyServer()) {
 				add(question, Status.MET, "standby");
@@ -275,10 +273,6 @@ public final class Requirements {
 	private void add(String question, Status status, String reason, Object... arguments) {
 		this.verdicts
 			.add(new Verdict(question, status, () -> Message.of("verdict." + question + "." + reason, arguments)));
-	}
-
-	private static String names(List<Host> hosts, String between) {
-		return hosts.stream().map((host) -> host.name().value()).collect(Collectors.joining(between));
 	}
 
 }

@@ -34,6 +34,11 @@ public final class Shortfalls {
 	private Shortfalls() {
 	}
 
+	/** Returns whether a warning is the one about this requirement. */
+	public static boolean isAbout(Finding warning, Requirement requirement) {
+		return warning.rule().equals(requirement.question() + "-not-met");
+	}
+
 	/** Acceptable write outage after a host fails, in seconds. */
 	public static int allowedOutage(Answers answers) {
 		return answers.get(Rto.CHOICE).seconds();
@@ -47,11 +52,9 @@ public final class Shortfalls {
 	/**
 	 * Checks the forecast outage, data loss and availability against the user's
 	 * requirements.
-	 * @param forecasts the plan's forecasts
 	 */
-	public static List<Finding> of(ClusterPlan plan, List<Forecast> forecasts) {
-		return Stream
-			.of(rto(plan, forecasts), rpo(plan), availability(plan, forecasts), lateDemotion(ClusterFacts.of(plan)))
+	public static List<Finding> of(Assessment cluster) {
+		return Stream.of(rto(cluster), rpo(cluster), availability(cluster), lateDemotion(cluster.facts()))
 			.flatMap(Optional::stream)
 			.toList();
 	}
@@ -59,12 +62,13 @@ public final class Shortfalls {
 	/**
 	 * Warns if a leader host failure can cause an outage longer than the {@code rto}.
 	 */
-	static Optional<Finding> rto(ClusterPlan plan, List<Forecast> forecasts) {
-		if (!missesRto(plan, forecasts)) {
+	static Optional<Finding> rto(Assessment cluster) {
+		ClusterPlan plan = cluster.plan();
+		if (!missesRto(cluster)) {
 			return Optional.empty();
 		}
 		Rto rto = plan.advice().answers().get(Rto.CHOICE);
-		OutageBound bound = OutageBound.of(plan, forecasts);
+		OutageBound bound = cluster.outage();
 		Map<String, String> fix = Map.of();
 		Words words;
 		if (plan.shape().single()) {
@@ -89,12 +93,13 @@ public final class Shortfalls {
 		return miss("rto-not-met", words, fix, Map.of(Rto.CHOICE.id(), rto.id()), SOURCE);
 	}
 
-	static boolean missesRto(ClusterPlan plan, List<Forecast> forecasts) {
+	static boolean missesRto(Assessment cluster) {
+		ClusterPlan plan = cluster.plan();
 		Rto rto = plan.advice().answers().get(Rto.CHOICE);
-		OutageBound bound = OutageBound.of(plan, forecasts);
+		OutageBound bound = cluster.outage();
 		if (bound.lost().unbounded()) {
 			// A person can act within an hour.
-			return rto != Rto.HOUR || plan.shape().single() && ServerLoss.of(plan) == ServerLoss.EVERYTHING;
+			return rto != Rto.HOUR || plan.shape().single() && cluster.serverLoss() == ServerLoss.EVERYTHING;
 		}
 		return bound.unbounded() || bound.seconds() > rto.seconds();
 	}
@@ -137,14 +142,15 @@ public final class Shortfalls {
 	}
 
 	/** Warns if the estimated downtime exceeds the {@code availability} budget. */
-	static Optional<Finding> availability(ClusterPlan plan, List<Forecast> forecasts) {
+	static Optional<Finding> availability(Assessment cluster) {
+		ClusterPlan plan = cluster.plan();
 		Answers answers = plan.advice().answers();
-		Availability year = Availability.of(plan, plan.shape(), forecasts);
+		Availability year = cluster.availability();
 		if (year.fits()) {
 			return Optional.empty();
 		}
 		Words words = new Words(Message.of("miss.year", Double.valueOf(year.percent()), Double.valueOf(year.target())),
-				nearestTo(plan, forecasts),
+				nearestTo(cluster),
 				Message
 					.of(plan.shape().single() ? "miss.year.restarts" : "miss.year.failovers",
 							whole(year.machineSeconds() / 60), whole(year.peopleSeconds() / 60))
@@ -158,17 +164,18 @@ public final class Shortfalls {
 	}
 
 	/** Lists the changes that would meet the target, cheapest first. */
-	private static Message nearestTo(ClusterPlan plan, List<Forecast> forecasts) {
+	private static Message nearestTo(Assessment cluster) {
+		ClusterPlan plan = cluster.plan();
 		Answers answers = plan.advice().answers();
 		Team team = answers.get(Team.CHOICE);
 		FailureDomains domains = answers.get(FailureDomains.CHOICE);
-		Availability spread = year(plan, forecasts, team, FailureDomains.SEPARATE);
-		Availability watched = year(plan, forecasts, Team.DBA_ON_CALL, domains);
-		Availability both = year(plan, forecasts, Team.DBA_ON_CALL, FailureDomains.SEPARATE);
-		if (plan.shape().single() && ServerLoss.of(plan) == ServerLoss.EVERYTHING) {
+		Availability spread = cluster.availability(team, FailureDomains.SEPARATE);
+		Availability watched = cluster.availability(Team.DBA_ON_CALL, domains);
+		Availability both = cluster.availability(Team.DBA_ON_CALL, FailureDomains.SEPARATE);
+		if (plan.shape().single() && cluster.serverLoss() == ServerLoss.EVERYTHING) {
 			return Message.of("miss.no-backups.change");
 		}
-		Message staffed = way("miss.year.staffed", year(plan, forecasts, Team.GENERALIST, domains));
+		Message staffed = way("miss.year.staffed", cluster.availability(Team.GENERALIST, domains));
 		Message ways = way("miss.year.spread", spread)
 			.then(staffed.equals(Message.NONE) ? way("miss.year.watched", watched) : staffed);
 		if (ways.equals(Message.NONE)) {
@@ -181,18 +188,14 @@ public final class Shortfalls {
 		return year.fits() ? Message.of(key, Double.valueOf(year.percent())) : Message.NONE;
 	}
 
-	private static Availability year(ClusterPlan plan, List<Forecast> forecasts, Team team, FailureDomains domains) {
-		return Availability.of(plan.advice().answers().get(Promise.CHOICE), plan.shape(), forecasts,
-				Assumptions.usual(plan.shape(), team, domains, ServerLoss.of(plan)));
-	}
-
 	/** Warns if the data loss in a failover can exceed the {@code rpo}. */
-	static Optional<Finding> rpo(ClusterPlan plan) {
-		if (!missesRpo(plan)) {
+	static Optional<Finding> rpo(Assessment cluster) {
+		ClusterPlan plan = cluster.plan();
+		if (!missesRpo(cluster)) {
 			return Optional.empty();
 		}
 		Rpo rpo = plan.advice().answers().get(Rpo.CHOICE);
-		DataLoss loss = DataLoss.of(plan);
+		DataLoss loss = cluster.loss();
 		Map<String, String> fix = Map.of();
 		Words words;
 		if (risksCommits(plan, rpo)) {
@@ -231,14 +234,15 @@ public final class Shortfalls {
 	}
 
 	/** Judges the failure of one host, and not that of a site. */
-	public static boolean missesRpo(ClusterPlan plan) {
+	static boolean missesRpo(Assessment cluster) {
+		ClusterPlan plan = cluster.plan();
 		Rpo rpo = plan.advice().answers().get(Rpo.CHOICE);
 		if (risksCommits(plan, rpo)) {
 			return true;
 		}
 		// Only the WAL archive or a standby keeps the commits of a server that is lost.
-		return plan.shape().single() ? rpo.seconds() == 0 || ServerLoss.of(plan) == ServerLoss.EVERYTHING
-				: DataLoss.of(plan).seconds() > rpo.seconds();
+		return plan.shape().single() ? rpo.seconds() == 0 || cluster.serverLoss() == ServerLoss.EVERYTHING
+				: cluster.loss().seconds() > rpo.seconds();
 	}
 
 	private static boolean risksCommits(ClusterPlan plan, Rpo rpo) {

@@ -9,8 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.forecast.DataLoss;
-import dev.pghaadvisor.forecast.OutageBound;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.ServerLoss;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.ClientAccess;
@@ -65,6 +64,7 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	/** Takes each suggestion from the report's warnings, which know their trade-offs. */
 	static Alternatives of(Recommendation recommendation, List<ReportView.Notice> warnings) {
 		Advice advice = recommendation.advice();
+		Assessment cluster = recommendation.assessment();
 		List<ReportView.Notice> notices = Stream
 			.of(verdict(advice).stream(),
 					suggestions(recommendation.warnings()).filter((one) -> MANUAL.contains(one.rule())),
@@ -76,10 +76,9 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 				.findFirst()
 				.orElseGet(() -> ReportViews.notice(suggestion, advice)))
 			.toList();
-		return new Alternatives(notices,
-				(recommendation.plan() != null && suggestions(recommendation.warnings())
-					.anyMatch((one) -> SMALLER.matcher(one.rule()).matches()))
-							? setups(recommendation, recommendation.plan()) : List.of());
+		return new Alternatives(notices, (cluster != null
+				&& suggestions(recommendation.warnings()).anyMatch((one) -> SMALLER.matcher(one.rule()).matches()))
+						? setups(cluster) : List.of());
 	}
 
 	/**
@@ -107,18 +106,19 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	}
 
 	/** Every row describes the same failure: a host is lost for good, with its disk. */
-	private static List<Setup> setups(Recommendation recommendation, ClusterPlan plan) {
+	private static List<Setup> setups(Assessment cluster) {
+		ClusterPlan plan = cluster.plan();
 		String latest = "the latest commits";
 		int services = new Shape(Design.SIMPLE, Footprint.SIMPLE_1, ClientAccess.DIRECT, Platform.DEBIAN_13).services();
 		List<Setup> setups = new ArrayList<>(List.of(
 				new Setup("One server", services,
-						Messages.text((ServerLoss.alone(plan) == ServerLoss.EVERYTHING) ? "setup.no-restore"
-								: "setup.restore"),
-						OneServer.words(ServerLoss.alone(plan))),
+						Messages.text(
+								(cluster.totalLoss() == ServerLoss.EVERYTHING) ? "setup.no-restore" : "setup.restore"),
+						OneServer.words(cluster.totalLoss())),
 				new Setup("Manual standby", 2 * services, "about 15 min, once someone responds", latest)));
 		if (!plan.shape().single()) {
-			setups.add(new Setup("This cluster", plan.shape().services(),
-					OutageBound.of(plan, recommendation.evaluation().forecasts()).words(), DataLoss.of(plan).words()));
+			setups.add(new Setup("This cluster", plan.shape().services(), cluster.outage().words(),
+					cluster.loss().words()));
 		}
 		else {
 			setups.add(new Setup("With a witness",

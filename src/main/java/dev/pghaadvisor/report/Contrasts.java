@@ -4,14 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.DesignForecast;
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.forecast.OutageBound;
-import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.plan.OtherSite;
-import dev.pghaadvisor.plan.Reads;
-import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
@@ -28,16 +25,18 @@ final class Contrasts {
 	}
 
 	static List<ReportView.Contrast> of(Recommendation recommendation) {
-		ClusterPlan plan = recommendation.plan();
-		if (plan == null || plan.shape().single()) {
+		Assessment cluster = recommendation.assessment();
+		if (cluster == null || cluster.shape().single()) {
 			return List.of();
 		}
-		List<DesignForecast> designs = recommendation.explanation().designForecasts();
-		OtherSite other = OtherSite.of(plan).orElse(null);
-		Map<String, Function<DesignForecast, String>> rows = new LinkedHashMap<>();
-		rows.put(Messages.text("tile.outage"), (one) -> OutageBound.of(plan, one.forecasts()).words());
-		rows.put(text("waiting"), (one) -> text("waiting." + waiting(one.shape())));
-		rows.put(text("reads"), (one) -> text("reads." + reads(one.shape(), plan)));
+		List<Assessment> designs = Stream
+			.concat(Stream.of(cluster), recommendation.explanation().otherDesign().stream())
+			.toList();
+		OtherSite other = OtherSite.of(cluster.plan()).orElse(null);
+		Map<String, Function<Assessment, String>> rows = new LinkedHashMap<>();
+		rows.put(Messages.text("tile.outage"), (one) -> one.outage().words());
+		rows.put(text("waiting"), (one) -> text("waiting." + one.waitingQuery().id()));
+		rows.put(text("reads"), (one) -> text("reads." + one.reads().id()));
 		rows.put(text("entry"), (one) -> text("entry." + entry(one.shape())));
 		rows.put("Planned switchover", (one) -> text(one.shape().holdsClients() ? "held" : "dropped"));
 		rows.put(text("operate"), (one) -> operate(one.shape(), other));
@@ -49,24 +48,6 @@ final class Contrasts {
 
 	private static String text(String key, Object... arguments) {
 		return Messages.text("contrast." + key, arguments);
-	}
-
-	private static String waiting(Shape shape) {
-		if (shape.design() == Design.FULL) {
-			return shape.entryOnDatabaseHosts() ? "shared-hosts" : "own-hosts";
-		}
-		return shape.entry().balanced() ? "balancer" : "hangs";
-	}
-
-	private static String reads(Shape shape, ClusterPlan plan) {
-		if (shape.design() == Design.FULL) {
-			// With two database hosts, a failover promotes the only replica.
-			return (shape.candidates() > 2) ? "continue" : Reads.of(plan).fallBack() ? "fall-back" : "stop";
-		}
-		if (shape.entry() == ClientAccess.MULTI_HOST) {
-			return "drivers";
-		}
-		return (shape.entry().balanced() && plan.balancer() != Balancer.AZURE) ? "balancer" : "leader";
 	}
 
 	private static String entry(Shape shape) {

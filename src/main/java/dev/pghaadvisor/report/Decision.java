@@ -4,15 +4,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.DesignForecast;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Remedy;
-import dev.pghaadvisor.forecast.Assumptions;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.forecast.Requirement;
-import dev.pghaadvisor.forecast.Requirements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -93,17 +90,17 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	public record OtherDesign(Message words, String query) {
 	}
 
-	static Decision of(Recommendation recommendation, @Nullable Assumptions assumptions) {
-		ClusterPlan plan = recommendation.plan();
-		if (plan == null) {
+	static Decision of(Recommendation recommendation) {
+		Assessment cluster = recommendation.assessment();
+		if (cluster == null) {
 			return NONE;
 		}
 
+		ClusterPlan plan = cluster.plan();
 		Shape shape = plan.shape();
-		Optional<DesignForecast> other = recommendation.designForecast(shape.design().other());
-		return new Decision(
-				requirements(recommendation, assumptions).map((one) -> verdict(one, recommendation)).toList(),
-				Order.of(plan), Steps.importConditions(plan), overOneServer(recommendation, plan),
+		Optional<Assessment> other = recommendation.explanation().otherDesign();
+		return new Decision(recommendation.requirements().stream().map((one) -> verdict(one, recommendation)).toList(),
+				Order.of(plan), Steps.importConditions(plan), overOneServer(cluster),
 				(other.isPresent() && !recommendation.hasLayoutNotice() && plan.advice().allows(shape.design().other()))
 						? other(recommendation, shape.design().other()) : null,
 				Order.sizing(plan),
@@ -111,30 +108,24 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 					.fewerHosts()
 					.map((remedy) -> new FewerHosts(remedy, fix(remedy, recommendation)))
 					.orElse(null),
-				SplitBrain.of(plan), HaproxyAnswer.of(recommendation, plan, other));
+				SplitBrain.of(plan), HaproxyAnswer.of(recommendation, cluster, other));
 	}
 
 	/** One server is down for as long as the availability estimate assumes. */
-	private static List<Message> overOneServer(Recommendation recommendation, ClusterPlan plan) {
-		OutageBound outage = OutageBound.of(plan, recommendation.evaluation().forecasts());
-		return (plan.shape().single() || outage.unbounded()) ? List.of()
-				: List.of(Message.of("decision.over-one-server", outage.typical(), plan.shape().nodes().databases()));
+	private static List<Message> overOneServer(Assessment cluster) {
+		OutageBound outage = cluster.outage();
+		return (cluster.shape().single() || outage.unbounded()) ? List.of() : List
+			.of(Message.of("decision.over-one-server", outage.typical(), cluster.shape().nodes().databases()));
 	}
 
 	/** The verdicts alone, without the search for their remedies. */
-	static Decision verdicts(Recommendation recommendation, @Nullable Assumptions assumptions) {
-		ClusterPlan plan = recommendation.plan();
-		return ofVerdicts(requirements(recommendation, assumptions)
+	static Decision verdicts(Recommendation recommendation) {
+		Assessment cluster = recommendation.assessment();
+		return ofVerdicts(recommendation.requirements()
+			.stream()
 			.map((one) -> new Verdict(one.question(), Message.of("requirement." + one.question()), one.status().id(),
 					one.reason(), null, null))
-			.toList(), (plan != null) ? HaproxyAnswer.of(recommendation, plan, Optional.empty()) : null);
-	}
-
-	private static Stream<Requirement> requirements(Recommendation recommendation, @Nullable Assumptions assumptions) {
-		ClusterPlan plan = recommendation.plan();
-		return ((plan != null && assumptions != null && !assumptions.equals(Assumptions.usual(plan)))
-				? Requirements.of(plan, assumptions) : recommendation.requirements())
-			.stream();
+			.toList(), (cluster != null) ? HaproxyAnswer.of(recommendation, cluster, Optional.empty()) : null);
 	}
 
 	private static OtherDesign other(Recommendation recommendation, Design design) {
@@ -144,10 +135,7 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	}
 
 	private static Verdict verdict(Requirement requirement, Recommendation recommendation) {
-		// Remedies are found with the default assumptions.
-		Optional<Remedy> remedy = Optional.of(requirement)
-			.filter(recommendation.requirements()::contains)
-			.flatMap(recommendation.explanation()::remedy);
+		Optional<Remedy> remedy = recommendation.explanation().remedy(requirement);
 		return new Verdict(requirement.question(), Message.of("requirement." + requirement.question()),
 				requirement.status().id(), requirement.reason(), remedy.orElse(null),
 				remedy.map((one) -> fix(one, recommendation)).orElse(null));

@@ -5,10 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.DesignForecast;
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.forecast.OutageBound;
-import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.forecast.Assessment;
+import dev.pghaadvisor.forecast.ReplicaReads;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
@@ -55,39 +54,36 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 	}
 
 	/**
-	 * @param other the other design's forecasts, if the answers allow it and the page
-	 * shows more than the title
+	 * @param other the other design, if the answers allow it and the page shows more than
+	 * the title
 	 */
-	static HaproxyAnswer of(Recommendation recommendation, ClusterPlan plan, Optional<DesignForecast> other) {
-		Advice advice = plan.advice();
-		Shape shape = plan.shape();
+	static HaproxyAnswer of(Recommendation recommendation, Assessment cluster, Optional<Assessment> other) {
+		Advice advice = recommendation.advice();
+		Shape shape = cluster.shape();
 		boolean needed = !shape.single() && advice.ruled() == Design.FULL;
 		boolean included = shape.design() == Design.FULL;
 		String title = needed ? (included ? "add" : "add-elsewhere") : (included ? "optional" : "no");
 		return new HaproxyAnswer(needed,
 				Message.of("haproxy." + ((needed && included && recommendation.keepsRunning()) ? "keep" : title)),
-				Message.of("haproxy.effect." + effect(shape))
-					.then(other.map((one) -> speed(recommendation, plan, one)).orElse(Message.NONE)),
+				Message.of("haproxy.effect." + effect(cluster))
+					.then(other.map((one) -> speed(cluster, one)).orElse(Message.NONE)),
 				advice.given().isPresent() ? List.of() : flips(recommendation, shape));
 	}
 
-	private static String effect(Shape shape) {
-		if (shape.design() == Design.FULL) {
-			return shape.entryOnDatabaseHosts() ? "shared-hosts" : "own-hosts";
-		}
-		return switch (shape.entry()) {
-			case KEEPALIVED -> "keepalived";
-			case CLOUD_LB, EXTERNAL_LB -> "balancer";
-			case MULTI_HOST -> "drivers";
-			case DIRECT -> "one-server";
+	private static String effect(Assessment cluster) {
+		return switch (cluster.waitingQuery()) {
+			case OWN_HOSTS -> (cluster.reads() == ReplicaReads.CONTINUE) ? "own-hosts" : "own-hosts.one-replica";
+			case SHARED_HOSTS, BALANCER -> cluster.waitingQuery().id();
+			case HANGS -> cluster.shape().single() ? "one-server"
+					: (cluster.reads() == ReplicaReads.DRIVERS) ? "drivers" : "keepalived";
 		};
 	}
 
 	/** HAProxy only gains time against the slow health checks of a load balancer. */
-	private static Message speed(Recommendation recommendation, ClusterPlan plan, DesignForecast other) {
-		long own = OutageBound.of(plan, recommendation.evaluation().forecasts()).typical();
-		long others = OutageBound.of(plan, other.forecasts()).typical();
-		if (plan.shape().design() == Design.FULL) {
+	private static Message speed(Assessment cluster, Assessment other) {
+		long own = cluster.outage().typical();
+		long others = other.outage().typical();
+		if (cluster.shape().design() == Design.FULL) {
 			return (others - own < NOTICEABLE_SECONDS) ? Message.of("haproxy.speed.same")
 					: Message.of("haproxy.speed.gains", others - own);
 		}

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 import dev.pghaadvisor.advice.DesignForecast;
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.forecast.Assumptions;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.forecast.Forecast;
@@ -141,24 +141,24 @@ final class KeyResults {
 	}
 
 	/** Results with their targets, missed targets first. */
-	static List<ReportView.Tile> tiles(Recommendation recommendation, @Nullable Assumptions assumptions,
-			Decision decision) {
-		ClusterPlan plan = recommendation.plan();
-		if (plan == null) {
+	static List<ReportView.Tile> tiles(Recommendation recommendation, Decision decision) {
+		Assessment cluster = recommendation.assessment();
+		if (cluster == null) {
 			return List.of();
 		}
+		ClusterPlan plan = cluster.plan();
 		Answers answers = plan.advice().answers();
 		List<ReportView.Tile> tiles = new ArrayList<>();
 		boolean single = plan.shape().single();
 		if (single) {
 			tiles.add(new OneServer(plan).outage(limit(Shortfalls.allowedOutage(answers), answers, "rto"),
 					decision.kept("rto")));
-			tiles.add(new OneServer(plan).loss(limit(Shortfalls.allowedLoss(answers), answers, "rpo"),
-					decision.kept("rpo")));
+			tiles.add(new OneServer(plan).loss(cluster.serverLoss(),
+					limit(Shortfalls.allowedLoss(answers), answers, "rpo"), decision.kept("rpo")));
 		}
 		else {
-			tiles.add(outage(OutageBound.of(plan, recommendation.forecasts()), answers, decision.kept("rto")));
-			tiles.add(loss(DataLoss.of(plan), answers, !Shortfalls.missesRpo(plan)));
+			tiles.add(outage(recommendation.explanation().ownForecast().orElseThrow(), answers, decision.kept("rto")));
+			tiles.add(loss(cluster.loss(), answers, cluster.keepsLossLimit()));
 		}
 		if (plan.unsafeSettings().contains("fsync")) {
 			// Without fsync, a power loss can corrupt the database.
@@ -166,11 +166,7 @@ final class KeyResults {
 					Messages.text("miss.own-commits", "fsync"), decision.kept("rpo")));
 		}
 		tiles.addAll(siteTiles(plan));
-		Assumptions usual = Assumptions.usual(plan);
-		Assumptions counted = (assumptions != null) ? assumptions : usual;
-		tiles.add(year(Availability.of(plan, counted), plan,
-				counted.equals(usual) ? Availability.onSharedHardware(plan) : Optional.empty(),
-				decision.kept("availability")));
+		tiles.add(year(cluster.availability(), plan, cluster.onSharedHardware(), decision.kept("availability")));
 		if (plan.shape().addOns().backedUp()) {
 			// For one server, the second tile already states the data loss.
 			tiles.addAll(disaster(Restore.of(plan)).subList((single && !plan.hasStandbyServer()) ? 1 : 0, 2));
@@ -197,8 +193,9 @@ final class KeyResults {
 	/**
 	 * Builds the outage tile. The limit is judged by the bound, not by the typical value.
 	 */
-	private static ReportView.Tile outage(OutageBound bound, Answers answers, @Nullable Boolean kept) {
-		Forecast lost = bound.lost();
+	private static ReportView.Tile outage(DesignForecast own, Answers answers, @Nullable Boolean kept) {
+		OutageBound bound = own.assessment().outage();
+		Forecast lost = own.leaderFailure();
 		int allowed = Shortfalls.allowedOutage(answers);
 		String about = Messages.text("tile.outage");
 		String limit = limit(allowed, answers, "rto");
@@ -273,8 +270,9 @@ final class KeyResults {
 		return new ReportView.Tile("To operate",
 				plan.hosts().size() + (plan.shape().extraBackupHost() ? " hosts + 1 for backups" : " hosts"),
 				plan.shape().services() + " services."
-						+ recommendation.designForecast(other)
-							.map(DesignForecast::shape)
+						+ recommendation.explanation()
+							.otherDesign()
+							.map(Assessment::shape)
 							.map((shape) -> " The %s design has %d hosts and %d services.".formatted(other.id(),
 									shape.nodes().hosts(), shape.services()))
 							.orElse(""),

@@ -38,8 +38,7 @@ record OneServer(ClusterPlan plan) {
 				kept);
 	}
 
-	ReportView.Tile loss(String limit, @Nullable Boolean kept) {
-		ServerLoss loss = ServerLoss.of(this.plan);
+	ReportView.Tile loss(ServerLoss loss, String limit, @Nullable Boolean kept) {
 		String why = switch (loss) {
 			case LATEST_COMMITS -> "Commits don't wait for the standby.";
 			case UNARCHIVED_WAL -> "More if archiving is behind.";

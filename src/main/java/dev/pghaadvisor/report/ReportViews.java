@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.forecast.Assumptions;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Flow;
@@ -56,11 +56,7 @@ final class ReportViews {
 	private ReportViews() {
 	}
 
-	/**
-	 * Builds the view with the user's assumptions, or with the defaults if they are null.
-	 */
-	static ReportView of(Recommendation recommendation, @Nullable Assumptions assumptions, CoverPage cover,
-			@Nullable ClusterChange change, Depth depth) {
+	static ReportView of(Recommendation recommendation, CoverPage cover, @Nullable ClusterChange change, Depth depth) {
 		boolean whole = depth == Depth.WHOLE;
 		Advice advice = recommendation.advice();
 		Questionnaire questionnaire = advice.answers().questionnaire();
@@ -70,8 +66,7 @@ final class ReportViews {
 			.filter((one) -> change == null && (plan == null || plan.inventory().isExample()));
 		ReportView.Facts facts = facts(plan, (change != null) ? change.steps() : Steps.of(recommendation),
 				instead.isPresent());
-		Decision decision = whole ? Decision.of(recommendation, assumptions)
-				: Decision.verdicts(recommendation, assumptions);
+		Decision decision = whole ? Decision.of(recommendation) : Decision.verdicts(recommendation);
 		List<ReportView.Notice> warnings = ranked(recommendation.warnings())
 			.map((warning) -> whole ? weighed(warning, recommendation) : notice(warning, advice))
 			.toList();
@@ -82,7 +77,7 @@ final class ReportViews {
 				instead.filter((one) -> plan == null).map(Finding::because).orElse(Wording.summary(plan)),
 				instead.filter((one) -> plan != null).map(Finding::because).orElse(KeyResults.why(recommendation)),
 				KeyResults.margin(advice), KeyResults.advised(recommendation),
-				(depth != Depth.PANEL) ? KeyResults.tiles(recommendation, assumptions, decision) : List.of(),
+				(depth != Depth.PANEL) ? KeyResults.tiles(recommendation, decision) : List.of(),
 				(plan != null) ? plan.inventory().cluster().value() : "", cover,
 				advice.answers().all().stream().map((answer) -> answer(answer, facts)).toList(),
 				reasons(advice, questionnaire),
@@ -92,10 +87,11 @@ final class ReportViews {
 				warnings, advice.blockers().stream().map((blocker) -> notice(blocker, advice)).toList(),
 				whole ? Sides.of(recommendation) : List.of(), whole ? SizeTable.of(recommendation) : List.of(),
 				SizeTable.rebuild(plan), machines(plan), whole ? ports(plan) : List.of(), settings(plan, advice),
-				whole ? budget(plan, assumptions) : null, facts.steps().stream().map(Message::english).toList(),
-				recommendation.missing(), (whole && plan != null) ? Topology.svg(plan) : "", advice.rulesVersion(),
-				GeneratorVersion.current(), Alternatives.of(recommendation, warnings),
-				whole ? Contrasts.of(recommendation) : List.of(), facts, decision, change);
+				whole ? budget(recommendation.assessment()) : null,
+				facts.steps().stream().map(Message::english).toList(), recommendation.missing(),
+				(whole && plan != null) ? Topology.svg(plan) : "", advice.rulesVersion(), GeneratorVersion.current(),
+				Alternatives.of(recommendation, warnings), whole ? Contrasts.of(recommendation) : List.of(), facts,
+				decision, change);
 	}
 
 	private static ReportView.Facts facts(@Nullable ClusterPlan plan, List<Message> steps, boolean suggested) {
@@ -360,11 +356,11 @@ final class ReportViews {
 		return settings;
 	}
 
-	private static @Nullable Budget budget(@Nullable ClusterPlan plan, @Nullable Assumptions assumptions) {
-		if (plan == null) {
+	private static @Nullable Budget budget(@Nullable Assessment cluster) {
+		if (cluster == null) {
 			return null;
 		}
-		Availability availability = (assumptions != null) ? Availability.of(plan, assumptions) : Availability.of(plan);
+		Availability availability = cluster.availability();
 		return new Budget(availability.target(), availability.budgetSeconds(), availability.machineSeconds(),
 				availability.peopleSeconds(), availability.percent(), availability.fits(),
 				availability.terms()

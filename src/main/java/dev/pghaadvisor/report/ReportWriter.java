@@ -9,7 +9,6 @@ import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.forecast.Assumptions;
 import dev.pghaadvisor.plan.ClusterPlan;
 import org.jspecify.annotations.Nullable;
 
@@ -36,18 +35,12 @@ public final class ReportWriter {
 		return this.advisor;
 	}
 
-	/** Builds the report with the default assumptions. */
 	public ReportView view(Recommendation recommendation) {
 		return view(recommendation, CoverPage.EMPTY);
 	}
 
-	/** Builds the report with the user's yearly downtime assumptions. */
-	public ReportView view(Recommendation recommendation, @Nullable Assumptions assumptions) {
-		return view(recommendation, assumptions, Depth.WHOLE);
-	}
-
-	public ReportView view(Recommendation recommendation, @Nullable Assumptions assumptions, Depth depth) {
-		return ReportViews.of(recommendation, assumptions, CoverPage.EMPTY, null, depth);
+	public ReportView view(Recommendation recommendation, Depth depth) {
+		return ReportViews.of(recommendation, CoverPage.EMPTY, null, depth);
 	}
 
 	/** Builds the report with a cover page. */
@@ -59,7 +52,7 @@ public final class ReportWriter {
 	 * Builds the report, which describes a change to a running cluster if there is one.
 	 */
 	public ReportView view(Recommendation recommendation, CoverPage cover, @Nullable ClusterChange change) {
-		return ReportViews.of(recommendation, null, cover, change, Depth.WHOLE);
+		return ReportViews.of(recommendation, cover, change, Depth.WHOLE);
 	}
 
 	/** Renders the verdict, the key results and the risks as plain text. */

@@ -5,21 +5,20 @@ import java.util.List;
 
 import dev.pghaadvisor.advice.DesignForecast;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Forecast;
-import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.forecast.ReplicaReads;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Nodes;
-import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Messages;
 
 /**
- * Compares the two designs side by side. Fault tolerance is calculated from the quorum
- * sizes. The benefits listed for the full design were measured in drills.
+ * Compares the two designs side by side. The benefits listed for the full design were
+ * measured in drills.
  */
 final class Sides {
 
@@ -27,52 +26,34 @@ final class Sides {
 	}
 
 	static List<ReportView.Side> of(Recommendation recommendation) {
-		ClusterPlan plan = recommendation.plan();
-		if (plan == null) {
-			return List.of();
-		}
-		Design recommended = plan.shape().design();
-		Design other = recommended.other();
-		List<ReportView.Side> sides = new ArrayList<>();
-		for (Design design : List.of(recommended, other)) {
-			recommendation.designForecast(design)
-				.ifPresent((designForecast) -> sides.add(side(designForecast, design == recommended, plan)));
-		}
-		return sides;
+		return recommendation.explanation().designForecasts().stream().map(Sides::side).toList();
 	}
 
-	private static ReportView.Side side(DesignForecast designForecast, boolean recommended, ClusterPlan plan) {
-		if (plan.shape().single()) {
-			return new OneServer(plan).side(designForecast.forecasts().stream().map(Sides::outage).toList());
+	private static ReportView.Side side(DesignForecast forecast) {
+		Assessment cluster = forecast.assessment();
+		Shape shape = cluster.shape();
+		List<Outage> outages = forecast.forecasts().stream().map(Sides::outage).toList();
+		if (shape.single()) {
+			return new OneServer(cluster.plan()).side(outages);
 		}
-		Synchronous synchronous = plan.synchronous();
-		Design design = designForecast.shape().design();
-		Nodes nodes = designForecast.shape().nodes();
-		ClientAccess entry = designForecast.shape().entry();
-		List<String> measured = designForecast.measured();
-		List<Outage> outages = designForecast.forecasts().stream().map(Sides::outage).toList();
-		String quorum = (synchronous.strict() && nodes.survivesTwo() && designForecast.shape().candidates() < 4)
-				? Messages.text("side.no-standby")
-				: (nodes.survivesTwo() || !nodes.has(Role.ETCD)) ? "A database host failing while etcd has no majority"
-						: "Two hosts failing together, because etcd also loses its majority";
-		return switch (design) {
-			case SIMPLE ->
-				new ReportView.Side(design.id(), Wording.title(design, entry), recommended, nodes.hosts(),
-						parts(nodes, entry), Wording.entryPoint(design, entry),
-						survives(designForecast.shape(), synchronous), List.of(quorum),
-						entry.balanced() ? List.of("Fewest machines and components", "No proxy to maintain")
-								: List.of("Fewest machines and components",
-										"PostgreSQL sees the clients' real addresses", "No extra hop to the database"),
-						outages, measured);
-			case FULL -> new ReportView.Side(design.id(), Wording.title(design, entry), recommended, nodes.hosts(),
-					parts(nodes, entry), Wording.entryPoint(design, entry),
-					survives(designForecast.shape(), synchronous),
-					List.of("All HAProxy hosts failing: the data is safe, but applications can't connect", quorum),
-					List.of(Messages.text("side.closes"),
-							(designForecast.shape().candidates() > 2) ? "Reads from replicas continue during a failover"
-									: "A separate port for reads",
-							"Routing doesn't depend on the entry point"),
-					outages, measured);
+		Design design = shape.design();
+		SurvivalClaims claims = new SurvivalClaims(cluster.survival());
+		return new ReportView.Side(design.id(), Wording.title(design, shape.entry()),
+				design == cluster.plan().shape().design(), shape.nodes().hosts(), parts(shape.nodes(), shape.entry()),
+				Wording.entryPoint(design, shape.entry()), SurvivalClaims.english(claims.survives()),
+				SurvivalClaims.english(claims.doesNotSurvive()), gains(cluster), outages, forecast.measured());
+	}
+
+	private static List<String> gains(Assessment cluster) {
+		return switch (cluster.waitingQuery()) {
+			case BALANCER -> List.of("Fewest machines and components", "No proxy to maintain");
+			case HANGS -> List.of("Fewest machines and components", "PostgreSQL sees the clients' real addresses",
+					"No extra hop to the database");
+			case OWN_HOSTS,
+					SHARED_HOSTS ->
+				List.of(Messages.text("side.closes"), (cluster.reads() == ReplicaReads.CONTINUE)
+						? "Reads from replicas continue during a failover" : "A separate port for reads",
+						"Routing doesn't depend on the entry point");
 		};
 	}
 
@@ -135,31 +116,6 @@ final class Sides {
 	/** Describes an external entry point: a load balancer or multi-host drivers. */
 	private static String outside(ClientAccess entry) {
 		return entry.balanced() ? "A load balancer, which isn't part of the bundle" : "Drivers with a list of hosts";
-	}
-
-	static List<String> survives(Shape shape, Synchronous synchronous) {
-		Nodes nodes = shape.nodes();
-		if (synchronous.strict() && shape.candidates() == 2) {
-			return List.of(nodes.hasWitness() ? "The failure of the witness" : "The failure of the reporting replica");
-		}
-		List<String> survives = new ArrayList<>(List.of("Any single host failure",
-				"The loss of etcd quorum while all database hosts are reachable (failsafe mode)"));
-		if (shape.placement() == Placement.THREE_SITES && !(synchronous.strict() && shape.hasReportingReplica())) {
-			survives.add("The failure of any one site, or of the connection to it");
-		}
-		if (nodes.databases() > 2) {
-			survives.add("A database host failure, leaving two copies of the data");
-		}
-		if (nodes.dedicated(Role.HAPROXY) > 0) {
-			survives.add("A database host failure, without moving the entry point");
-		}
-		if (nodes.survivesTwo() && shape.candidates() > 2 && (!synchronous.strict() || shape.candidates() > 3)) {
-			survives.add((!synchronous.on() || synchronous
-				.nodeCount() == 2) ? "Any two database hosts failing together" : synchronous.quorum()
-						? Messages.text("side.two-replicas")
-						: "Two database hosts failing together, unless they are the leader and its synchronous standby");
-		}
-		return survives;
 	}
 
 	private static Outage outage(Forecast forecast) {

@@ -2,7 +2,6 @@ package dev.pghaadvisor.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares the suitable sizes and shows what each larger size adds. */
 final class SizeTable {
-
-	/** Differences below this many seconds are within the formulas' margin of error. */
-	private static final double NOTHING = 0.05;
 
 	private SizeTable() {
 	}
@@ -65,8 +61,9 @@ final class SizeTable {
 	private static ReportView.Size size(SizeOption sizeOption, @Nullable SizeOption before, @Nullable String why,
 			Message total) {
 		return new ReportView.Size(sizeOption.shape().preset().map(Sides::size).orElse("Your layout"), why != null,
-				sizeOption.hosts(), sizeOption.services(), sizeOption.outage().words(), sizeOption.loss().words(),
-				sizeOption.availability().percent() + "%", Sides.survives(sizeOption.shape(), sizeOption.synchronous()),
+				sizeOption.hosts(), sizeOption.services(), sizeOption.assessment().outage().words(),
+				sizeOption.assessment().loss().words(), sizeOption.assessment().availability().percent() + "%",
+				SurvivalClaims.english(survives(sizeOption)),
 				Stream.of((before == null) ? "" : more(sizeOption, before), (why != null) ? why : "")
 					.filter((part) -> !part.isEmpty())
 					.collect(Collectors.joining(" ")),
@@ -75,18 +72,20 @@ final class SizeTable {
 
 	private static String more(SizeOption sizeOption, SizeOption before) {
 		List<String> parts = new ArrayList<>();
-		double shorter = before.lost().expected() - sizeOption.lost().expected();
-		if (Math.abs(shorter) >= NOTHING && !before.lost().unbounded() && !sizeOption.lost().unbounded()) {
-			parts.add("Failover is %s %s.".formatted(seconds(Math.abs(shorter)), (shorter > 0) ? "faster" : "slower"));
+		long shorter = before.assessment().outage().typical() - sizeOption.assessment().outage().typical();
+		if (shorter != 0 && !before.lost().unbounded() && !sizeOption.lost().unbounded()) {
+			parts.add("Failover is %d s %s.".formatted(Math.abs(shorter), (shorter > 0) ? "faster" : "slower"));
 		}
 		double year = (before.secondsPerYear() - sizeOption.secondsPerYear()) / 60;
 		if (Math.abs(year) >= 1) {
 			parts.add("Estimated yearly downtime is about %s %s.".formatted(KeyResults.roughly(Math.abs(year)),
 					(year > 0) ? "lower" : "higher"));
 		}
-		List<String> survives = new ArrayList<>(Sides.survives(sizeOption.shape(), sizeOption.synchronous()));
-		survives.removeAll(Sides.survives(before.shape(), before.synchronous()));
-		survives
+		List<String> known = survives(before).stream().map(Message::key).toList();
+		// A claim with exceptions names hosts that this table doesn't show.
+		survives(sizeOption).stream()
+			.filter((claim) -> claim.arguments().isEmpty() && !known.contains(claim.key()))
+			.map(Message::english)
 			.forEach((one) -> parts.add("Survives " + Character.toLowerCase(one.charAt(0)) + one.substring(1) + "."));
 		if (parts.isEmpty()) {
 			parts.add("No measurable benefit.");
@@ -100,8 +99,8 @@ final class SizeTable {
 				+ what + ((Math.abs(number) == 1) ? "" : "s");
 	}
 
-	private static String seconds(double seconds) {
-		return String.format(Locale.ROOT, "%.1f s", seconds);
+	private static List<Message> survives(SizeOption size) {
+		return new SurvivalClaims(size.assessment().survival()).survives();
 	}
 
 }

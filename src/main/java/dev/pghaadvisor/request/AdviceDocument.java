@@ -38,8 +38,8 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 					.toList(),
 				advice.findings().stream().map(FindingDocument::of).toList(),
 				recommendation.explanation().counterfactuals().stream().map(CounterfactualDocument::of).toList(),
-				recommendation.warnings().stream().map(NoticeDocument::of).toList(),
-				advice.blockers().stream().map(NoticeDocument::of).toList(),
+				recommendation.warnings().stream().map((one) -> NoticeDocument.of(one, recommendation)).toList(),
+				advice.blockers().stream().map((one) -> NoticeDocument.of(one, recommendation)).toList(),
 				recommendation.forecasts().stream().map(ForecastDocument::of).toList(), sizes(recommendation),
 				advised.notices(), (plan != null) ? plan.inventoryMap() : null);
 	}
@@ -88,9 +88,10 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 
 	public record NoticeDocument(String rule, String message, String change, String because, List<RuleSource> sources) {
 
-		static NoticeDocument of(Finding finding) {
-			return new NoticeDocument(finding.rule(), finding.message(), finding.change(), finding.because(),
-					finding.sources());
+		static NoticeDocument of(Finding finding, Recommendation recommendation) {
+			return new NoticeDocument(finding.rule(), finding.message(),
+					recommendation.explanation().remedy(finding).map(Remedy::inYaml).orElse(finding.change()),
+					finding.because(), finding.sources());
 		}
 
 	}
@@ -121,7 +122,7 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 		static SizeDocument of(SizeOption sizeOption, boolean recommended) {
 			return new SizeDocument(sizeOption.shape().size(), sizeOption.shape().design().id(), recommended,
 					sizeOption.hosts(), sizeOption.services(), sizeOption.lost().expected(), sizeOption.lost().worst(),
-					tenths(sizeOption.loss().seconds()), sizeOption.availability().percent(),
+					tenths(sizeOption.assessment().loss().seconds()), sizeOption.assessment().availability().percent(),
 					tenths(sizeOption.secondsPerYear() / 60));
 		}
 

@@ -3,7 +3,6 @@ package dev.pghaadvisor.advice;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
@@ -130,7 +129,7 @@ class RequirementsTests {
 	@ValueSource(strings = { "", "failure-domains=shared", "team=dba-on-call&failure-domains=shared", "team=none" })
 	void moreCopiesNeverRateWorse(String query) {
 		assertThat(Stream.of("hosts=three", "hosts=two", "hosts=one", "hosts=one&backups=none")
-			.map((layout) -> Availability.of(wizard(layout + "&" + query, Map.of()).plan()))
+			.map((layout) -> wizard(layout + "&" + query, Map.of()).assessment().availability())
 			.map((year) -> year.machineSeconds() + year.peopleSeconds())).isSorted();
 	}
 

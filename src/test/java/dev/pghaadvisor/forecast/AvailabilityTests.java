@@ -53,7 +53,7 @@ class AvailabilityTests {
 
 	@Test
 	void usesTheAvailabilityAnswerAsTheTarget() {
-		Availability availability = Availability.of(ForecastsTests.plan(Design.FULL, Map.of(), "60s"));
+		Availability availability = Assessment.of(ForecastsTests.plan(Design.FULL, Map.of(), "60s")).availability();
 		assertThat(availability.target()).isEqualTo("99.9");
 		assertThat(availability.percent()).startsWith("99.99");
 	}
@@ -66,12 +66,13 @@ class AvailabilityTests {
 		perYear.put(Event.LEADER_LOST, 10.0);
 		Map<Event, Double> minutes = new EnumMap<>(usual.minutes());
 		minutes.put(Event.MISTAKE, 600.0);
-		Availability own = Availability.of(plan, new Assumptions(perYear, minutes));
-		Availability others = Availability.of(plan);
+		Availability own = Assessment.of(plan).assuming(new TypedAssumptions(perYear, minutes)).availability();
+		Availability others = Assessment.of(plan).availability();
 		assertThat(own.machineSeconds() - others.machineSeconds())
 			.isCloseTo(8 * others.terms().get(Event.LEADER_LOST.ordinal()).seconds(), within(0.001));
 		assertThat(own.peopleSeconds() - others.peopleSeconds()).isCloseTo(0.5 * 570 * 60, within(0.001));
-		assertThat(Availability.of(plan, usual)).isEqualTo(others);
+		assertThat(Assessment.of(plan).assuming(new TypedAssumptions(usual.perYear(), usual.minutes())).availability())
+			.isEqualTo(others);
 	}
 
 	@ParameterizedTest

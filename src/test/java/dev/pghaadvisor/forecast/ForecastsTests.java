@@ -266,7 +266,7 @@ class ForecastsTests {
 	}
 
 	private static Optional<Finding> missed(ClusterPlan plan) {
-		return Shortfalls.rto(plan, Forecasts.of(plan));
+		return Shortfalls.rto(Assessment.of(plan));
 	}
 
 	private static double worst(ClusterPlan plan) {

@@ -42,7 +42,7 @@ class RuleBookTests {
 			ClusterPlan plan = plan(preset.answers()).orElseThrow();
 			assertThat(plan.hosts()).as(preset.id()).hasSameSizeAs(plan.shape().slots());
 			assertThat(Forecasts.of(plan)).as(preset.id()).isNotEmpty();
-			assertThat(Availability.of(plan).terms()).as(preset.id()).isNotEmpty();
+			assertThat(Assessment.of(plan).availability().terms()).as(preset.id()).isNotEmpty();
 		}
 	}
 
@@ -81,7 +81,7 @@ class RuleBookTests {
 			}
 			int worst = OutageBound.of(plan.get(), Forecasts.of(plan.get())).seconds();
 			int allowed = plan.get().advice().answers().get(Rto.CHOICE).seconds();
-			Optional<Finding> shortfall = Shortfalls.rto(plan.get(), Forecasts.of(plan.get()));
+			Optional<Finding> shortfall = Shortfalls.rto(Assessment.of(plan.get()));
 			// A single server only gets by if a person has an hour to promote a standby.
 			boolean missed = worst > allowed
 					|| plan.get().shape().single() && !(allowed == Rto.HOUR.seconds() && plan.get().hasStandbyServer());

@@ -64,7 +64,7 @@ class ShortfallsTests {
 	private static Optional<Effect.Miss> missed(Map<String, String> answers) {
 		Advice advice = BOOK.advise(Answers.of(BOOK.questionnaire(), answers));
 		ClusterPlan plan = Components.plan(advice, Inventory.example(Shape.of(advice)));
-		return Shortfalls.availability(plan, Forecasts.of(plan)).map(Finding::effect).map(Effect.Miss.class::cast);
+		return Shortfalls.availability(Assessment.of(plan)).map(Finding::effect).map(Effect.Miss.class::cast);
 	}
 
 }

@@ -65,7 +65,7 @@ public final class BestSize {
 	/** Requests without derived answers keep the size that earlier releases gave them. */
 	private static Optional<Advice> withoutIdleHosts(RuleBook book, Advice ruled, Trial usual) {
 		Answers answers = ruled.answers();
-		if (answers.derive() != Derive.ALL || ruled.given().isPresent() || usual.meets("availability")
+		if (answers.derive() != Derive.ALL || usual.meets("availability")
 				|| !answers.questionnaire().offers("availability", USUAL_TARGET)) {
 			return Optional.empty();
 		}
@@ -73,11 +73,11 @@ public final class BestSize {
 			.value(Footprint.CHOICE);
 		return Optional.of(size)
 			.filter((smaller) -> smaller.hosts() < usual.nodes().hosts())
-			.flatMap((smaller) -> trial(
-					GivenAdvice.of(book, answers, built(smaller, ruled), Messages.text("size.buys-nothing"))))
+			.flatMap((smaller) -> trial(GivenAdvice.of(book, answers, built(smaller, ruled),
+					ruled.given().orElse(Messages.text("size.buys-nothing")))))
 			.filter((trial) -> trial.statuses().equals(usual.statuses()) && trial.percent().equals(usual.percent()))
 			.filter(Trial::isSound)
-			.map((trial) -> trial.advice().chosenBy(RULE));
+			.map((trial) -> ruled.given().isPresent() ? trial.advice() : trial.advice().chosenBy(RULE));
 	}
 
 	/** Database hosts in different subnets can't share a virtual IP. */

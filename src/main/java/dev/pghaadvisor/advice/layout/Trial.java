@@ -5,9 +5,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.forecast.Availability;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.forecast.Requirements;
+import dev.pghaadvisor.forecast.TypedAssumptions;
 import dev.pghaadvisor.plan.BrokenInvariantException;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
@@ -23,23 +24,31 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class Trial {
 
-	private final ClusterPlan sketch;
+	private final Assessment assessment;
 
 	private final Map<String, Requirement.Status> statuses;
 
 	private final Supplier<Boolean> sound = SingletonSupplier.of(this::plans);
 
-	private Trial(ClusterPlan sketch) {
-		this.sketch = sketch;
-		this.statuses = Requirements.statuses(sketch);
+	private Trial(Assessment assessment) {
+		this.assessment = assessment;
+		this.statuses = Requirements.statuses(assessment);
 	}
 
 	public static Trial of(Advice advice, Shape shape, Inventory inventory) {
-		return new Trial(ClusterPlan.sketch(advice, shape, inventory));
+		return new Trial(Assessment.of(ClusterPlan.sketch(advice, shape, inventory)));
+	}
+
+	public Trial assuming(TypedAssumptions typed) {
+		return typed.equals(this.assessment.typed()) ? this : new Trial(this.assessment.assuming(typed));
+	}
+
+	public Assessment assessment() {
+		return this.assessment;
 	}
 
 	public ClusterPlan sketch() {
-		return this.sketch;
+		return this.assessment.plan();
 	}
 
 	public Map<String, Requirement.Status> statuses() {
@@ -48,15 +57,15 @@ public final class Trial {
 
 	/** The estimated availability in percent. */
 	public String percent() {
-		return Availability.of(this.sketch).percent();
+		return this.assessment.availability().percent();
 	}
 
 	public Advice advice() {
-		return this.sketch.advice();
+		return sketch().advice();
 	}
 
 	public Nodes nodes() {
-		return this.sketch.shape().nodes();
+		return sketch().shape().nodes();
 	}
 
 	/** A question without a verdict asks for nothing, so it is met. */
@@ -79,7 +88,7 @@ public final class Trial {
 
 	private boolean plans() {
 		try {
-			Components.plan(this.sketch.advice(), this.sketch.shape(), this.sketch.inventory());
+			Components.plan(sketch().advice(), sketch().shape(), sketch().inventory());
 			return true;
 		}
 		catch (BrokenInvariantException ex) {

@@ -56,6 +56,14 @@ public record Nodes(List<Set<Role>> roles) {
 		return new Nodes(all);
 	}
 
+	/** The same databases and etcd members in the simple design. */
+	public Nodes withoutProxies() {
+		return new Nodes(this.roles.stream()
+			.map((host) -> host.stream().filter((role) -> role != Role.HAPROXY).collect(Collectors.toSet()))
+			.filter((host) -> !host.isEmpty())
+			.toList());
+	}
+
 	public static Nodes of(int hosts, Role... roles) {
 		return new Nodes(Collections.nCopies(hosts, Set.of(roles)));
 	}

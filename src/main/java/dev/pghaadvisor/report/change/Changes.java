@@ -12,7 +12,6 @@ import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Requirement;
-import dev.pghaadvisor.forecast.Requirements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
@@ -54,14 +53,14 @@ public final class Changes {
 		if (!refusals.isEmpty()
 				|| changed.stream().noneMatch((path) -> path.matches("(second/)?(hosts/.*|topology.json)"))) {
 			return new ClusterChange(headline(refusals.isEmpty() ? "nothing" : "refused", name, ""), inputs, List.of(),
-					"none", 0, List.of(), List.of(), refusals.isEmpty() ? verdicts(change) : List.of(), List.of(),
-					refusals, List.of(), List.of());
+					"none", 0, List.of(), List.of(), refusals.isEmpty() ? verdicts(advisor, change) : List.of(),
+					List.of(), refusals, List.of(), List.of());
 		}
 		Procedure procedure = new Procedure(change, settings, sameFolder);
 		Impact impact = new Impact(procedure, bundle, changed);
 		return new ClusterChange(headline(procedure, inputs, name), inputs, settings.values(), impact.postgresql(),
-				impact.switchovers(), impact.actions(), impact.clients(), verdicts(change), warnings(advisor, change),
-				List.of(), procedure.byHand(), procedure.commands());
+				impact.switchovers(), impact.actions(), impact.clients(), verdicts(advisor, change),
+				warnings(advisor, change), List.of(), procedure.byHand(), procedure.commands());
 	}
 
 	private static Message effect(Difference one, SiteChange change) {
@@ -110,8 +109,9 @@ public final class Changes {
 	}
 
 	private static List<Message> warnings(Advisor advisor, SiteChange change) {
-		List<String> known = advisor.warnings(change.then()).stream().map(Finding::message).toList();
-		return advisor.warnings(change.now())
+		List<String> known = advisor.evaluate(change.then()).risks().stream().map(Finding::message).toList();
+		return advisor.evaluate(change.now())
+			.risks()
 			.stream()
 			.map(Finding::message)
 			.filter((text) -> !known.contains(text))
@@ -119,10 +119,11 @@ public final class Changes {
 			.toList();
 	}
 
-	private static List<Message> verdicts(SiteChange change) {
+	private static List<Message> verdicts(Advisor advisor, SiteChange change) {
 		Map<String, Requirement.Status> before = new HashMap<>();
-		Requirements.of(change.then()).forEach((one) -> before.put(one.question(), one.status()));
-		return Requirements.of(change.now())
+		advisor.evaluate(change.then()).requirements().forEach((one) -> before.put(one.question(), one.status()));
+		return advisor.evaluate(change.now())
+			.requirements()
 			.stream()
 			// The host limit only guides the first recommendation.
 			.filter((one) -> !one.question().equals("hosts"))

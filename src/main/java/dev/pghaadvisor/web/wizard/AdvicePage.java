@@ -165,10 +165,12 @@ public class AdvicePage {
 		AssumptionForm assumptions = AssumptionForm.of(recommendation.plan(), query);
 		Map<String, String> carried = new LinkedHashMap<>(given.carried());
 		carried.putAll(assumptions.carried());
-		ReportView view = this.writer.view(recommendation, assumptions.assumptions(), depth);
+		Recommendation assumed = this.advisor.assuming(recommendation, assumptions.typed());
+		ReportView view = this.writer.view(assumed, depth);
 		model.addAttribute("view", view);
 		// Evaluated on demand, because the wizard doesn't show the suggested changes.
-		Predicate<HaproxyAnswer.Flip> costly = (flip) -> this.advisor.missed(flip.answers()) > recommendation.missed();
+		Predicate<HaproxyAnswer.Flip> costly = (
+				flip) -> this.advisor.missed(flip.answers(), assumptions.typed()) > assumed.missed();
 		model.addAttribute("costly", costly);
 		model.addAttribute("assumptions", assumptions);
 		model.addAttribute("usualLink", GivenAnswers.link("/advice", given.carried()) + "#availability");

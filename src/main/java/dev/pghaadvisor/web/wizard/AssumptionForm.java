@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 
 import dev.pghaadvisor.forecast.Assumptions;
 import dev.pghaadvisor.forecast.Event;
+import dev.pghaadvisor.forecast.TypedAssumptions;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.review.FactsCode;
@@ -24,12 +25,10 @@ import org.springframework.util.MultiValueMap;
  *
  * @param groups one group per event, or empty if there is no cluster
  * @param carried parameters to keep in the link
- * @param assumptions the defaults, overridden by the user's valid numbers, or null if
- * there is no cluster
+ * @param typed the user's valid numbers that differ from the defaults
  * @param canonical whether the query string is minimal
  */
-record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable Assumptions assumptions,
-		boolean canonical) {
+record AssumptionForm(List<Group> groups, Map<String, String> carried, TypedAssumptions typed, boolean canonical) {
 
 	private static final String PREFIX = "assume-";
 
@@ -49,7 +48,7 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 	static AssumptionForm of(@Nullable ClusterPlan plan, MultiValueMap<String, String> query) {
 		Reader reader = new Reader(query);
 		if (plan == null) {
-			return new AssumptionForm(List.of(), reader.raw(), null, true);
+			return new AssumptionForm(List.of(), reader.raw(), TypedAssumptions.NONE, true);
 		}
 		reader.carried.computeIfAbsent(FactsCode.PARAMETER, reader.raw()::get);
 		Assumptions usual = Assumptions.usual(plan);
@@ -68,7 +67,7 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 				groups.add(new Group(event.title(plan.shape()), event.because(plan.shape()), fields));
 			}
 		}
-		return new AssumptionForm(groups, reader.carried, new Assumptions(perYear, minutes), reader.canonical);
+		return new AssumptionForm(groups, reader.carried, new TypedAssumptions(perYear, minutes), reader.canonical);
 	}
 
 	/** A link's parameters without the assumptions. */
@@ -146,14 +145,13 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, @Nullable
 			boolean readable = NUMBER.matcher(typed).matches();
 			double number = readable ? Double.parseDouble(typed.replace(',', '.')) : usual;
 			if (!typed.isEmpty() && (!readable || number > most)) {
-				taker.take(usual);
 				this.carried.put(name, typed);
 				return new FormField(name, name, label, hint, typed,
 						"Enter a number from 0 to %d, such as 0.5. Until then, %s is used.".formatted(most,
 								text(usual)));
 			}
-			taker.take(number);
 			if (number != usual) {
+				taker.take(number);
 				this.carried.put(name, text(number));
 			}
 			this.canonical &= values.size() <= 1

@@ -3,8 +3,8 @@ package dev.pghaadvisor.web.wizard;
 import java.util.Map;
 
 import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.forecast.Assumptions;
 import dev.pghaadvisor.forecast.Event;
+import dev.pghaadvisor.forecast.TypedAssumptions;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -29,7 +29,7 @@ class AssumptionFormTests {
 	@Test
 	void anEmptyLinkUsesTheDefaults() {
 		AssumptionForm form = AssumptionForm.of(PLAN, new LinkedMultiValueMap<>());
-		assertThat(form.assumptions()).isEqualTo(Assumptions.usual(PLAN));
+		assertThat(form.typed()).isEqualTo(TypedAssumptions.NONE);
 		assertThat(form.carried()).isEmpty();
 		assertThat(form.canonical()).isTrue();
 		assertThat(form.changed()).isFalse();
@@ -40,8 +40,8 @@ class AssumptionFormTests {
 	@Test
 	void customValuesAreUsedAndStayInTheLink() {
 		AssumptionForm form = of(Map.of("assume-crash", "0.5", "assume-mistake-minutes", "240"));
-		assertThat(form.assumptions().perYear(Event.CRASH)).isEqualTo(0.5);
-		assertThat(form.assumptions().minutes(Event.MISTAKE)).isEqualTo(240);
+		assertThat(form.typed().perYear().get(Event.CRASH)).isEqualTo(0.5);
+		assertThat(form.typed().minutes().get(Event.MISTAKE)).isEqualTo(240);
 		assertThat(form.carried()).containsExactly(Map.entry("assume-crash", "0.5"),
 				Map.entry("assume-mistake-minutes", "240"));
 		assertThat(form.canonical()).isTrue();
@@ -82,8 +82,8 @@ class AssumptionFormTests {
 			assertThat(field.error()).contains("Until then, 2 is used", "from 0 to 366", "such as 0.5");
 			assertThat(form.event(field)).isEqualTo(Event.CRASH.title(PLAN.shape()));
 		});
-		assertThat(form.assumptions().perYear(Event.CRASH)).isEqualTo(2);
-		assertThat(form.assumptions().perYear(Event.MISTAKE)).isEqualTo(3);
+		assertThat(form.typed().perYear()).doesNotContainKey(Event.CRASH);
+		assertThat(form.typed().perYear().get(Event.MISTAKE)).isEqualTo(3);
 		assertThat(form.carried()).containsEntry("assume-crash", typed);
 	}
 
@@ -91,7 +91,7 @@ class AssumptionFormTests {
 	void hidesTheFieldsButKeepsTheirValuesWithoutACluster() {
 		AssumptionForm form = AssumptionForm.of(null, query(Map.of("assume-crash", "7")));
 		assertThat(form.groups()).isEmpty();
-		assertThat(form.assumptions()).isNull();
+		assertThat(form.typed()).isEqualTo(TypedAssumptions.NONE);
 		assertThat(form.carried()).containsExactly(Map.entry("assume-crash", "7"));
 	}
 

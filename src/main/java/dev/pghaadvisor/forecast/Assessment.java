@@ -1,0 +1,164 @@
+package dev.pghaadvisor.forecast;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Supplier;
+
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.Answers;
+
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * What a cluster does when something fails. Verdicts, warnings and reports take every
+ * such fact from here, so they can't disagree. Facts are calculated on first use, because
+ * a search reads few of them.
+ */
+public final class Assessment {
+
+	private final ClusterPlan plan;
+
+	private final ClusterFacts facts;
+
+	private final TypedAssumptions typed;
+
+	private final Supplier<List<Forecast>> deciding;
+
+	private final Supplier<OutageBound> outage;
+
+	private final Supplier<Availability> availability;
+
+	private final Supplier<Survival> survival;
+
+	private Assessment(ClusterPlan plan, ClusterFacts facts, TypedAssumptions typed) {
+		this.plan = plan;
+		this.facts = facts;
+		this.typed = typed;
+		this.deciding = SingletonSupplier.of(() -> Forecasts.deciding(facts));
+		this.outage = SingletonSupplier.of(() -> OutageBound.of(plan, this.deciding.get()));
+		this.availability = SingletonSupplier
+			.of(() -> availability(answers().get(Team.CHOICE), answers().get(FailureDomains.CHOICE)));
+		this.survival = SingletonSupplier.of(() -> Survival.of(plan, facts.shape(), facts.synchronous()));
+	}
+
+	/** Assesses a plan with the default assumptions. */
+	public static Assessment of(ClusterPlan plan) {
+		return new Assessment(plan, ClusterFacts.of(plan), TypedAssumptions.NONE);
+	}
+
+	public Assessment assuming(TypedAssumptions others) {
+		return others.equals(this.typed) ? this : new Assessment(this.plan, this.facts, others);
+	}
+
+	/**
+	 * The same request in another size or design, with the user's own settings and
+	 * assumptions.
+	 */
+	public Assessment on(ClusterFacts others) {
+		return new Assessment(this.plan, others, this.typed);
+	}
+
+	/**
+	 * The request's plan. For another size or design, only {@link #shape} has the layout.
+	 */
+	public ClusterPlan plan() {
+		return this.plan;
+	}
+
+	public ClusterFacts facts() {
+		return this.facts;
+	}
+
+	public Shape shape() {
+		return this.facts.shape();
+	}
+
+	public TypedAssumptions typed() {
+		return this.typed;
+	}
+
+	/** The write outage after the leader's host fails. */
+	public OutageBound outage() {
+		return this.outage.get();
+	}
+
+	/**
+	 * The longest write outage that any client sees in one of this cluster's failures, in
+	 * seconds. It is empty if a query on a replica can delay the promotion without limit.
+	 */
+	public OptionalDouble bound(Forecast forecast) {
+		double reconnected = Math.ceil(forecast.worst());
+		return switch (forecast.scenario()) {
+			case LEADER_POWEROFF, LEADER_NETSPLIT, LEADER_PEERCUT, LEADER_FREEZE, LEADER_VMPAUSE, FAILOVER_AGAIN,
+					SITE_CUT, SWITCHOVER ->
+				(outage().querySeconds() < 0) ? OptionalDouble.empty()
+						: OptionalDouble.of(reconnected + outage().seconds() - outage().failover());
+			case POSTGRES_CRASH -> OptionalDouble.of(reconnected + outage().poolSeconds());
+			// Writers get no error, so their pools don't back off.
+			case REPLICA_POWEROFF, REPLICA_REBUILD, ETCD_MEMBER_KILL, ETCD_QUORUM_LOSS, ETCD_LEADER_PAUSE,
+					WITNESS_POWEROFF, SLOW_READER ->
+				OptionalDouble.of(forecast.worst());
+			default -> OptionalDouble
+				.of((forecast.worst() < 1) ? forecast.worst() : reconnected + Math.ceil(Forecasts.POOL_BACK_OFF));
+		};
+	}
+
+	/** The data that a failover can lose. */
+	public DataLoss loss() {
+		return DataLoss.of(this.plan);
+	}
+
+	/** The data that is lost with a server that has no replicas. */
+	public ServerLoss serverLoss() {
+		return ServerLoss.of(this.plan);
+	}
+
+	/** The data that is lost if only the backups are left. */
+	public ServerLoss totalLoss() {
+		return ServerLoss.alone(this.plan);
+	}
+
+	/** Judges the failure of one host, and not that of a site. */
+	public boolean keepsLossLimit() {
+		return !Shortfalls.missesRpo(this);
+	}
+
+	public Availability availability() {
+		return this.availability.get();
+	}
+
+	/** The estimate with other staff or hardware. */
+	Availability availability(Team team, FailureDomains domains) {
+		return Availability.of(answers().get(Promise.CHOICE), shape(), this.deciding.get(),
+				this.typed.over(Assumptions.usual(shape(), team, domains, serverLoss())));
+	}
+
+	/**
+	 * Empty if the user knows whether the hosts share hardware, or has typed assumptions.
+	 */
+	public Optional<Availability> onSharedHardware() {
+		return (answers().get(FailureDomains.CHOICE) == FailureDomains.UNKNOWN
+				&& this.typed.equals(TypedAssumptions.NONE))
+						? Optional.of(availability(answers().get(Team.CHOICE), FailureDomains.SHARED))
+						: Optional.empty();
+	}
+
+	public Survival survival() {
+		return this.survival.get();
+	}
+
+	public ReplicaReads reads() {
+		return ReplicaReads.of(this.plan, shape());
+	}
+
+	public WaitingQuery waitingQuery() {
+		return WaitingQuery.of(shape());
+	}
+
+	private Answers answers() {
+		return this.plan.advice().answers();
+	}
+
+}

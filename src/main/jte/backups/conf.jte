@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.plan.Restore
 @import dev.pghaadvisor.bundle.HostView
 @import dev.pghaadvisor.bundle.Member
 @import dev.pghaadvisor.component.addon.Backups
@@ -65,7 +66,7 @@ archive-timeout=600
 archive-async=y
 # Limit the queue to half of the WAL space. If more WAL is queued, pgBackRest drops it before the disk fills up,
 # and ${host.platform().installed() ? "pg-ha-backup-check.service fails" : Backups.STATE + "/gap appears"}.
-archive-push-queue-max=${Backups.queue(host.plan())}MiB
+archive-push-queue-max=${Restore.queue(host.plan())}MiB
 # During shutdown, the server tries the repository several times and waits this many seconds each time.
 archive-timeout=5
 @endif

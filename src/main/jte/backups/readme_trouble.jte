@@ -1,10 +1,10 @@
-@import dev.pghaadvisor.component.addon.Backups
+@import dev.pghaadvisor.plan.Restore
 @import dev.pghaadvisor.plan.shape.Role
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var where = cluster.addOns().s3() ? "the leader" : cluster.view().names(Role.PGBACKREST);}
 ### The repository is down
 
-${cluster.single() ? "Writes continue." : "Writes and failovers continue."} Up to ${Backups.queue(cluster.plan())} MB of WAL is queued on the leader. Beyond that limit, WAL is dropped to protect the disk. To run `site.yml` during the outage, add `--skip-tags repository${cluster.addOns().s3() ? "" : " --limit '!pgbackrest'"}`.
+${cluster.single() ? "Writes continue." : "Writes and failovers continue."} Up to ${Restore.queue(cluster.plan())} MB of WAL is queued on the leader. Beyond that limit, WAL is dropped to protect the disk. To run `site.yml` during the outage, add `--skip-tags repository${cluster.addOns().s3() ? "" : " --limit '!pgbackrest'"}`.
 
 ### WAL is missing from the backups
 

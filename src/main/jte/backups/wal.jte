@@ -1,3 +1,4 @@
+@import dev.pghaadvisor.plan.Restore
 @import dev.pghaadvisor.bundle.HostView
 @import dev.pghaadvisor.component.addon.Backups
 @import dev.pghaadvisor.plan.inventory.InventoryFields
@@ -25,7 +26,7 @@ push)
 	# The background process checks the queue size only between batches. A batch takes hours if every upload times
 	# out.
 	mode=--archive-async
-	[ "$(find "$(dirname "$2")/archive_status" -name '*.ready' | grep -cE '/[0-9A-F]{24}[.]ready')" -le ${Backups.queue(host.plan()) / 16} ] || mode=--no-archive-async
+	[ "$(find "$(dirname "$2")/archive_status" -name '*.ready' | grep -cE '/[0-9A-F]{24}[.]ready')" -le ${Restore.queue(host.plan()) / 16} ] || mode=--no-archive-async
 	said=$(pgbackrest --stanza=${host.stanza()} $mode archive-push "$2" 2>&1)
 	status=$?
 	# PostgreSQL treats a dropped file as archived. This message is the only sign that a file was

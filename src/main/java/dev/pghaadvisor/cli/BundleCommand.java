@@ -140,7 +140,8 @@ final class BundleCommand implements Runnable {
 			.stream()
 			.filter((one) -> !one.met())
 			.forEach((one) -> command.getErr()
-				.printf("%s is %s: %s%n", one.question(), one.missed() ? "missed" : "not covered", one.reason()));
+				.printf("%s is %s: %s%s%n", one.question(), one.missed() ? "missed" : "not covered", one.reason(),
+	advised.recommendation().explanation().remedy(one).map((remedy) -> " " + remedy.inYaml()).orElse("")));
 
 	}
 

@@ -46,4 +46,9 @@ public record Forecast(Scenario scenario, Design design, double best, double exp
 				this.clientSees, this.lanes, this.how, other, recording, runs, earlierFiles);
 	}
 
+	Forecast noting(String more) {
+		return new Forecast(this.scenario, this.design, this.best, this.expected, this.worst, this.unbounded,
+				this.clientSees, this.lanes, this.how + " " + more, this.evidence, this.recording, this.runs, this.earlierFiles);
+	}
+
 }

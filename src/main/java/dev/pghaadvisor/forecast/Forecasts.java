@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Restore;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.settings.WriteLoad;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
@@ -56,7 +58,15 @@ public final class Forecasts {
 	 * {@link Scenario}.
 	 */
 	public static List<Forecast> of(ClusterPlan plan) {
-		return of(ClusterFacts.of(plan));
+		return of(ClusterFacts.of(plan)).stream().map((forecast) -> withBackups(plan, forecast)).toList();
+	}
+
+	private static Forecast withBackups(ClusterPlan plan, Forecast forecast) {
+		if (forecast.scenario() != Scenario.WITNESS_POWEROFF || !plan.shape().backupsOnWitness()) {
+			return forecast;
+		}
+		long minutes = Restore.queue(plan) / plan.advice().answers().get(WriteLoad.CHOICE).peak() / 60;
+		return forecast.noting(Messages.text("outage.witness-keeps-backups", String.valueOf(Math.max(1, minutes))));
 	}
 
 	/** Forecasts for multi-host clients that bypass the external load balancer. */

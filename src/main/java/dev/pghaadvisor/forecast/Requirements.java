@@ -118,7 +118,7 @@ public final class Requirements {
 			add("rto", Status.NOT_COVERED, "manual");
 		}
 		else {
-			metInSite("rto", "bounded", bound.seconds());
+			metInSite("rto", this.plan.synchronous().strict() ? "current-replicas" : "within-lag", bound.seconds(), this.plan.maximumLagOnFailover() >> 20);
 		}
 	}
 

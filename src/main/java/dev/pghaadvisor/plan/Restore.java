@@ -40,4 +40,12 @@ public record Restore(int gigabytes, int link, int copies) {
 		return (minutes < 90) ? Math.round(minutes) + " min" : String.format(Locale.ROOT, "%.1f h", minutes / 60);
 	}
 
+	/**
+	 * MiB of WAL that can queue up for archiving. Replication slots retain the same WAL
+	 * files, so reusing the slot limit requires no extra disk space.
+	 */
+	public static long queue(ClusterPlan plan) {
+		return plan.inventory().walDiskGb() * 1024L / 2;
+	}
+
 }

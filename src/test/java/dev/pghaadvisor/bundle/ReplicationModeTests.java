@@ -2,10 +2,12 @@ package dev.pghaadvisor.bundle;
 
 import java.util.Map;
 
+import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.patroni.StrictMode;
 import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Restore;
 import dev.pghaadvisor.review.Review;
 import dev.pghaadvisor.review.Reviews;
 import org.junit.jupiter.api.Test;
@@ -73,6 +75,28 @@ class ReplicationModeTests {
 			.singleElement()
 			.asString()
 			.contains("maximum_lag_on_failover=10485760", "primary_start_timeout=60");
+	}
+
+	@Test
+	void strictModeWithOneReplicaRestartsInPlace() {
+		assertThat(Reviews.ADVISOR.consult(Map.of("replication", "strict", "hosts", "two-and-witness"), Map.of())
+			.plan().patroni().primaryStartTimeout()).isEqualTo(60);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "strict, two replicas are up to date, 2.2 h", "by-need, at most 10 MB behind, 68 min" })
+	void forecastsAllowForWhatTheModeWaitsFor(String replication, String condition, String restore) {
+		Recommendation advice = Reviews.ADVISOR.consult(Map.of("derive", "all", "replication", replication), Map.of());
+		assertThat(advice.requirements()).filteredOn((one) -> one.question().equals("rto"))
+			.singleElement().satisfies((one) -> assertThat(one.reason().english()).contains(condition));
+		assertThat(Restore.of(advice.plan()).time()).isEqualTo(restore);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "witness, 1", "s3, 0" })
+	void losingAWitnessStopsOnlyTheBackupsThatItKeeps(String backups, int rows) {
+		assertThat(Reviews.ADVISOR.consult(Map.of("derive", "all", "hosts", "two-and-witness", "backups", backups), Map.of()).forecasts())
+			.filteredOn((one) -> one.how().contains("queues WAL for 42 min")).hasSize(rows);
 	}
 
 	private static String loss(String config) {

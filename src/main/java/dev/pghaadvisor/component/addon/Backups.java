@@ -155,14 +155,6 @@ public final class Backups implements Component {
 		return host.is(host.addOns().backupHost() ? Role.PGBACKREST : Role.POSTGRESQL);
 	}
 
-	/**
-	 * MiB of WAL that can queue up for archiving. Replication slots retain the same WAL
-	 * files, so reusing the slot limit requires no extra disk space.
-	 */
-	public static long queue(ClusterPlan plan) {
-		return plan.inventory().walDiskGb() * 1024L / 2;
-	}
-
 	@Override
 	public List<String> playbooks() {
 		return List.of("restore.yml", "rehearse.yml", "recover.yml", "cancel-restore.yml");

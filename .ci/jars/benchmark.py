@@ -27,16 +27,18 @@ KINDS: Mapping[str, Callable[[Answers, Answers], Request]] = {
 Samples = dict[str, dict[Path, list[float]]]
 
 
-def changes(server: Server, count: int) -> Iterator[tuple[Answers, Answers]]:
-    """Seeded answers, before and after the last click. A third has unmet requirements, and a quarter two sites."""
+def changes(server: Server, count: int) -> Iterator[tuple[str, Answers, Answers]]:
+    """Seeded answers, before and after the last click. Hard ones have unmet requirements, and half have two sites."""
     dice = random.Random(1)
     questions = server.questions()
-    for number in range(count):
-        answers = {"derive": "all", **{one: dice.choice(questions[one]) for one in dice.sample(list(questions), 6)}}
-        answers |= UNMET if number % 3 == 0 else {}
-        answers |= {"sites": "two"} if number % 4 == 0 else {}
+    for number in range(2 * count):
+        group = "hard" if number % 2 else "ordinary"
+        asked = dice.sample(list(questions), 6 if group == "hard" else 3)
+        answers = {"derive": "all", **{one: dice.choice(questions[one]) for one in asked}}
+        answers |= UNMET if group == "hard" else {}
+        answers |= {"sites": "two"} if number % 4 == 1 else {}
         last = dice.choice([one for one in answers if one != "derive"])
-        yield {**answers, last: dice.choice([one for one in questions[last] if one != answers[last]])}, answers
+        yield group, {**answers, last: dice.choice([one for one in questions[last] if one != answers[last]])}, answers
 
 
 @contextlib.contextmanager
@@ -64,22 +66,24 @@ def requests(jars: list[Path], count: int, warm_up: int, port: int, samples: Sam
     with contextlib.ExitStack() as stack:
         servers = [(jar, stack.enter_context(serving(jar, port + at, MEMORY))) for at, jar in enumerate(jars)]
         times: Samples = defaultdict(lambda: defaultdict(list))
-        for before, after in changes(servers[0][1], warm_up + count):
-            servers.reverse()
+        for group, before, after in changes(servers[0][1], warm_up + count):
+            if group == "ordinary":
+                servers.reverse()
             for kind, request in KINDS.items():
                 for jar, server in servers:
                     began = time.perf_counter()
                     status = server.send(request(before, after)).status
-                    times[kind][jar].append(1000 * (time.perf_counter() - began))
+                    times[f"{kind}, {group}"][jar].append(1000 * (time.perf_counter() - began))
                     # Answers that no design fits get no zip.
                     if status not in (200, 422):
                         raise SystemExit(f"{jar}: status {status} for {request(before, after)}")
-        for kind in KINDS:
+        for kind in sorted(times):
             for jar in jars:
                 percentiles = statistics.quantiles(times[kind][jar][warm_up:], n=100, method="inclusive")
                 samples[f"{kind}, median (ms)"][jar].append(percentiles[49])
                 samples[f"{kind}, p95 (ms)"][jar].append(percentiles[94])
         for jar, server in servers:
+            samples["default advice page (KB)"][jar].append(len(server.send(Request("/advice?derive=all")).body) / 1000)
             samples["peak resident memory (MiB)"][jar].append(server.peak_memory())
 
 
@@ -97,8 +101,8 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("jars", type=Path, nargs="+")
     parser.add_argument("--starts", type=int, default=2, help="starts and commands for each jar")
-    parser.add_argument("--requests", type=int, default=100, help="measured requests of each kind")
-    parser.add_argument("--warm-up", type=int, default=40, help="requests of each kind before those")
+    parser.add_argument("--requests", type=int, default=50, help="ordinary and hard requests of each kind")
+    parser.add_argument("--warm-up", type=int, default=20, help="requests of each kind before those")
     parser.add_argument("--port", type=int, default=18098, help="the first of one port for each jar")
     options = parser.parse_args()
     samples: Samples = defaultdict(lambda: defaultdict(list))

@@ -31,6 +31,24 @@ FIELDS: list[Mapping[str, object]] = [
     {"postgresqlSettings": {"synchronous_commit": "off", "max_standby_streaming_delay": "-1"}},
     {"backupHostName": "backup", "backupHostAddress": "10.8.0.90"},
 ]
+# Several sections state the same fact, and these requests are where they could disagree.
+CLAIMS = [
+    "criticality=revenue&read-scaling=now&reporting=replica",
+    "criticality=revenue&availability=99.99",
+    "availability=99.99&team=generalist&assume-two-hosts-minutes=30&assume-disk-full-minutes=30",
+    "availability=99.999",
+    "without-standby=continue",
+]
+
+
+def claims() -> Iterator[Request]:
+    yield from (Request(f"/advice?derive=all&{query}") for query in CLAIMS)
+    yield Request.page("/compare", {"a": "derive=all&hosts=one"})
+    for answers, proxies in [({"criticality": "internal"}, 2), ({"sites": "three"}, 0)]:
+        roles = ["postgresql+etcd+haproxy"] * proxies + ["postgresql+etcd"] * (5 - proxies)
+        hosts = [{"name": f"db{at}", "address": f"10.8.0.1{at}", "roles": role} for at, role in enumerate(roles, 1)]
+        fields = {"hosts": hosts, "vip": "10.8.0.100/24"}
+        yield Request.api("bundle.zip", {"derive": "all", "backups": "own", **answers}, fields)
 
 
 def situations(server: Server) -> list[Answers]:
@@ -75,6 +93,7 @@ def generated(server: Server) -> Iterator[Request]:
     told = situations(server)
     sets = told + list(pairwise(server.questions()))
     yield from map(Request, ["/", "/rules", "/evidence", "/advisor", "/advice"])
+    yield from claims()
     for before, answers in zip(sets[-1:] + sets, sets, strict=False):
         derived = {**answers, "derive": "all"}
         language = {"Accept-Language": dice.choice(["en", "de"])}

@@ -50,10 +50,10 @@ ${text(view.rebuild())}
 - Does not survive:${sublist(side.doesNotSurvive())}
 - Benefits:${sublist(side.gains())}
 
-| If | Best | Expected | Worst | How | Clients see | Evidence |
-| --- | --- | --- | --- | --- | --- | --- |
+| If | Usually | At most | How | Clients see | Evidence |
+| --- | --- | --- | --- | --- | --- |
 @for(var outage : side.forecasts())
-| ${text(outage.title())} | ${seconds(outage.best())} | ${outage.unbounded() ? "until someone fixes it" : seconds(outage.expected())} | ${outage.unbounded() ? "until someone fixes it" : seconds(outage.worst())} | ${text(outage.how())} | ${text(outage.clientSees())} | ${text(outage.evidence())} |
+| ${text(outage.title())} | ${outage.unbounded() ? "until someone fixes it" : outage.figures().usually()} | ${outage.unbounded() ? "until someone fixes it" : outage.figures().atMost()} | ${text(outage.how())} | ${text(outage.clientSees())} | ${text(outage.evidence())} |
 @endfor
 
 @if(!side.forecasts().isEmpty())
@@ -97,7 +97,7 @@ ${text(side.whose())}
 | Assumed event | Times a year | Outage per event | Yearly downtime | Repaired by |
 | --- | --- | --- | --- | --- |
 @for(var term : year.terms())
-| ${text(term.event())} | ${term.times()} | ${term.each()} | ${term.inYear()} | ${term.people() ? "people" : "the cluster"} |
+| ${text(term.event())} | ${term.times()} | ${term.rounded()} | ${term.inYear()} | ${term.people() ? "people" : "the cluster"} |
 @endfor
 
 Yearly downtime allowed${year.allowedSeconds() > 0 ? " by " + year.target() + "%" : ""}: ${year.allowed()}. ${view.single() ? "Restarts" : "Failovers"}: ${year.machines()}. Manual repairs: ${year.people()}. ${text(year.verdict(view.single()))} These are assumptions, not measurements. Site and network outages are excluded.

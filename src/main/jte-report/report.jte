@@ -44,7 +44,7 @@ All names and addresses in this report are examples.${"\n"}
 | ${text(row.about())} |@for(var cell : row.cells()) ${text(cell)} |@endfor${""}
 @endfor
 @endif
-!{var replay = brief.replay();}
+!{var replay = view.replay();}
 @if(replay != null)
 
 ${"\n"}In a recorded power loss with a virtual IP and our default timers, clients went this long without a result:
@@ -62,11 +62,11 @@ ${dev.pghaadvisor.text.Messages.text("replay.vip-on-replica")}
 
 ## When something fails
 
-| If | Writes usually stop for | New connections work within |
-| --- | --- | --- |
+| If | Writes usually stop for | At most | In our tests |
+| --- | --- | --- | --- |
 @for(var row : brief.commonFailures())
 !{var band = row.bands().get(0);}
-| ${text(row.title())} | ${band.outage().unbounded() ? band.most() : band.likely()} | ${band.most()} |
+| ${text(row.title())} | ${band.outage().unbounded() ? band.most() : band.likely()} | ${band.most()} | ${band.outage().figures().measured().isEmpty() ? "not measured" : band.outage().figures().measured()} |
 @endfor
 
 ${text(view.sides().get(0).whose())}

@@ -1,7 +1,11 @@
 package dev.pghaadvisor;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -87,6 +91,15 @@ class ModularityTests {
 									&& access.getName().startsWith("survives")))
 			.check(new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
 				.importPackages("dev.pghaadvisor.report"));
+	}
+
+	@Test
+	void onlyTheFrozenTemplateKnowsASchema() throws IOException {
+		try (Stream<Path> files = Stream.concat(Files.walk(Path.of("src/main/resources/templates")),
+				Files.walk(Path.of("src/main/jte-report")))) {
+			assertThat(files.filter(Files::isRegularFile).filter((file) -> !file.endsWith("earlier.html"))).isNotEmpty()
+				.allSatisfy((file) -> assertThat(Files.readString(file)).doesNotContain("schema()", "inOnePiece"));
+		}
 	}
 
 	@Test

@@ -86,6 +86,24 @@ public final class Explanation {
 		this.remedies = new Remedies(this.tradeOffs);
 	}
 
+	private Explanation(Explanation whole) {
+		this.book = whole.book;
+		this.counterfactuals = (whole.tradeOffs != null) ? List::of : whole.counterfactuals;
+		this.otherDesign = Optional::empty;
+		this.ownForecast = whole.ownForecast;
+		this.otherForecast = Optional::empty;
+		this.sizeOptions = List::of;
+		this.remedies = null;
+		this.tradeOffs = null;
+		this.ofFullBundle = whole.ofFullBundle;
+		this.requirements = whole.requirements;
+		this.smallZip = whole.smallZip;
+	}
+
+	Explanation withoutAlternatives() {
+		return new Explanation(this);
+	}
+
 	/** The smallest changes to the answers that would alter the advice. */
 	public List<Counterfactual> counterfactuals() {
 		return this.counterfactuals.get();

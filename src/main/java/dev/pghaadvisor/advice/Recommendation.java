@@ -40,6 +40,14 @@ public record Recommendation(Evaluation evaluation, Explanation explanation) {
 		return this.evaluation.requirements();
 	}
 
+	/**
+	 * Searches for no other cluster, unless the advice is blocked. The wizard can't wait
+	 * for that after each click.
+	 */
+	public Recommendation withoutAlternatives() {
+		return new Recommendation(this.evaluation, this.explanation.withoutAlternatives());
+	}
+
 	public boolean hasBundle() {
 		return plan() != null;
 	}

@@ -39,11 +39,6 @@ public final class Forecasts {
 	 */
 	static final int REPLICA_RETRY = 5;
 
-	/** A note that explains which kind of client the times apply to. */
-	public static final String WHOSE = "These times apply to an application that opens new connections. Replaying WAL takes extra "
-			+ "time. A connection pool might need up to " + Math.round(POOL_BACK_OFF)
-			+ " s more (HikariCP backs off after errors).";
-
 	private static final List<Scenario> DECIDING = Stream.of(Event.values())
 		.flatMap((event) -> Stream.ofNullable(event.scenario()))
 		.toList();

@@ -11,8 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Scenario;
-import dev.pghaadvisor.forecast.evidence.RecordedSetup;
-import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.report.ReportView.GivenAnswer;
 import dev.pghaadvisor.report.ReportView.Machine;
 import dev.pghaadvisor.report.ReportView.Notice;
@@ -21,10 +19,9 @@ import dev.pghaadvisor.report.ReportView.Tile;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.text.Message;
-import org.jspecify.annotations.Nullable;
 
 /** Selects the parts of a report that a reader needs in the first minute. */
-public record Brief(ReportView view) {
+public record Brief(Report view) {
 
 	private static final Pattern SENTENCES = Pattern.compile("(?<=[.?!]) ");
 
@@ -118,26 +115,13 @@ public record Brief(ReportView view) {
 
 	/** The five most common failures of the report's own design. */
 	public List<FailureChart.Row> commonFailures() {
-		List<FailureChart.Row> rows = FailureChart.of(this.view.sides().stream().limit(1).toList()).rows();
+		List<FailureChart.Row> rows = FailureChart.of(this.view.ownSide()).rows();
 		return rows.stream().sorted(Comparator.comparing(Brief::rarity)).limit(COMMON.size()).toList();
 	}
 
 	private static int rarity(FailureChart.Row row) {
 		int place = COMMON.stream().map(Scenario::id).toList().indexOf(row.scenario());
 		return (place >= 0) ? place : COMMON.size();
-	}
-
-	/**
-	 * The recordings that are closest to the report's two designs, or null if it has no
-	 * failover.
-	 */
-	public @Nullable Replay replay() {
-		if (this.view.inOnePiece() || this.view.comparison().isEmpty()) {
-			return null;
-		}
-		return Replay
-			.of(this.view.machines().stream().anyMatch((host) -> host.has(Role.HAPROXY) && !host.has(Role.POSTGRESQL))
-					? RecordedSetup.OWN_HOSTS : RecordedSetup.SHARED_HOSTS);
 	}
 
 	/** Splits a translated sentence into words and commands. */
@@ -232,9 +216,8 @@ public record Brief(ReportView view) {
 	 * the advice is blocked.
 	 */
 	public String whenTheLeaderDies() {
-		return this.view.sides()
+		return this.view.ownSide()
 			.stream()
-			.limit(1)
 			.flatMap((side) -> side.forecasts().stream())
 			.filter((outage) -> outage.scenario().equals(Scenario.LEADER_POWEROFF.id()))
 			.map((outage) -> (this.view.single() ? "No host takes over automatically. "

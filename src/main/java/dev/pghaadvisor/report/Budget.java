@@ -71,6 +71,11 @@ public record Budget(String target, double allowedSeconds, double machineSeconds
 		}
 
 		/** Formats the duration, using minutes for manual repairs. */
+		public String rounded() {
+			return this.people ? each() : OutageFigures.seconds(this.seconds);
+		}
+
+		/** The duration with tenths of a second, as earlier reports show it. */
 		public String each() {
 			return this.people ? plain(this.seconds / 60) + " min" : String.format(Locale.ROOT, "%.1f s", this.seconds);
 		}

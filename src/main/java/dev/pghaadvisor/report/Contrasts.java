@@ -29,9 +29,7 @@ final class Contrasts {
 		if (cluster == null || cluster.shape().single()) {
 			return List.of();
 		}
-		List<Assessment> designs = Stream
-			.concat(Stream.of(cluster), recommendation.explanation().otherDesign().stream())
-			.toList();
+		List<Assessment> designs = designs(recommendation);
 		OtherSite other = OtherSite.of(cluster.plan()).orElse(null);
 		Map<String, Function<Assessment, String>> rows = new LinkedHashMap<>();
 		rows.put(Messages.text("tile.outage"), (one) -> one.outage().words());
@@ -43,6 +41,12 @@ final class Contrasts {
 		return rows.entrySet()
 			.stream()
 			.map((row) -> new ReportView.Contrast(row.getKey(), designs.stream().map(row.getValue()).toList()))
+			.toList();
+	}
+
+	static List<Assessment> designs(Recommendation recommendation) {
+		return Stream
+			.concat(Stream.ofNullable(recommendation.assessment()), recommendation.explanation().otherDesign().stream())
 			.toList();
 	}
 

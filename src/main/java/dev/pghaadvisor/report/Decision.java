@@ -36,7 +36,8 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		@Nullable HaproxyAnswer haproxy) {
 
 	/** Blocked advice and reports before schema 10 have no verdicts. */
-	static final Decision NONE = ofVerdicts(List.of(), null);
+	static final Decision NONE = new Decision(List.of(), List.of(), List.of(), List.of(), null, List.of(), null,
+			List.of(), null);
 
 	public Decision {
 		requirements = List.copyOf(requirements);
@@ -45,10 +46,6 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		gains = List.copyOf(gains);
 		sizing = ReportView.orEmpty(sizing);
 		splitBrain = ReportView.orEmpty(splitBrain);
-	}
-
-	private static Decision ofVerdicts(List<Verdict> verdicts, @Nullable HaproxyAnswer haproxy) {
-		return new Decision(verdicts, List.of(), List.of(), List.of(), null, List.of(), null, List.of(), haproxy);
 	}
 
 	/** A smaller size, and the answers that lead to it. */
@@ -116,16 +113,6 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		OutageBound outage = cluster.outage();
 		return (cluster.shape().single() || outage.unbounded()) ? List.of() : List
 			.of(Message.of("decision.over-one-server", outage.typical(), cluster.shape().nodes().databases()));
-	}
-
-	/** The verdicts alone, without the search for their remedies. */
-	static Decision verdicts(Recommendation recommendation) {
-		Assessment cluster = recommendation.assessment();
-		return ofVerdicts(recommendation.requirements()
-			.stream()
-			.map((one) -> new Verdict(one.question(), Message.of("requirement." + one.question()), one.status().id(),
-					one.reason(), null, null))
-			.toList(), (cluster != null) ? HaproxyAnswer.of(recommendation, cluster, Optional.empty()) : null);
 	}
 
 	private static OtherDesign other(Recommendation recommendation, Design design) {

@@ -59,7 +59,9 @@ final class Documents {
 	byte[] html(ReportView view, boolean details) {
 		return this.pages
 			.process("report/standalone",
-					new Context(Locale.ENGLISH, Map.of("view", view, "css", this.css, "withoutDetails", !details)))
+					new Context(Locale.ENGLISH,
+							Map.of("view", view, "css", this.css, "links",
+									ReportLinks.inFile(details ? "report-details.md" : ""))))
 			.getBytes(StandardCharsets.UTF_8);
 	}
 

@@ -97,7 +97,7 @@ public record Drawing(String entry, List<Tier> tiers, List<Node> others, long vo
 			.collect(Collectors.joining(" "));
 	}
 
-	static Drawing of(ReportView view) {
+	static Drawing of(Report view) {
 		return of(view.machines(), view.settings(), view.facts().vip());
 	}
 

@@ -1,5 +1,7 @@
 package dev.pghaadvisor.report;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -8,12 +10,21 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Message;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.core.io.ClassPathResource;
 
 /**
- * Recovers facts from the sentences and pictures of reports before schema 9. No other
- * code reads a fact from rendered text.
+ * Supplies what earlier reports showed without storing it. No other code reads a fact
+ * from rendered text.
  */
 final class EarlierReports {
+
+	/** The last schema that templates/report/earlier.html lays out. */
+	static final int LAST_SCHEMA = 12;
+
+	static final String WHOSE = "These times apply to an application that opens new connections. Replaying WAL takes extra time. "
+			+ "A connection pool might need up to 8 s more (HikariCP backs off after errors).";
 
 	private static final Pattern VIP = Pattern.compile(">virtual (?:IP|address) ([\\d.]+)<");
 
@@ -42,6 +53,26 @@ final class EarlierReports {
 			.filter(List.of(effect.split(" "))::contains)
 			.findFirst()
 			.orElse("");
+	}
+
+	/** Schema 12 showed the recordings of its release. */
+	static Replay replay(List<ReportView.Machine> machines) {
+		String name = "earlier/replay-" + Replay.nearest(machines).id() + ".json";
+		try {
+			return JsonMapper.shared().readValue(new ClassPathResource(name).getContentAsByteArray(), Replay.class);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("Cannot read " + name, ex);
+		}
+	}
+
+	/**
+	 * These reports showed tenths of a second, and the worst case for new connections.
+	 */
+	static OutageFigures figures(double best, double expected, double worst) {
+		String most = FailureChart.rounded(worst, 1) + " s";
+		return new OutageFigures(worst, FailureChart.rounded(expected, 1) + " s", most,
+				FailureChart.rounded(best, 1) + " to " + most, "");
 	}
 
 }

@@ -5,7 +5,6 @@ import java.math.RoundingMode;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -48,7 +47,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 		double longest = sides.stream()
 			.flatMap((side) -> side.forecasts().stream())
 			.filter((outage) -> !outage.unbounded())
-			.flatMapToDouble((outage) -> DoubleStream.concat(DoubleStream.of(outage.worst()),
+			.flatMapToDouble((outage) -> DoubleStream.concat(DoubleStream.of(outage.figures().boundSeconds()),
 					outage.runs().stream().mapToDouble(Outage.Run::seconds)))
 			.max()
 			.orElse(0);
@@ -151,7 +150,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 				.map(Band::outage)
 				.filter((outage) -> outage != null)
 				.findFirst()
-				.map((outage) -> outage.unbounded() ? -1 : outage.worst())
+				.map((outage) -> outage.unbounded() ? -1 : outage.figures().boundSeconds())
 				.orElse(0.0);
 		}
 
@@ -169,25 +168,21 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 
 		/** Formats the longest outage. */
 		public String most() {
-			return (this.outage == null) ? "–" : this.outage.unbounded() ? "until fixed" : seconds(this.outage.worst());
+			return (this.outage == null) ? "–"
+					: this.outage.unbounded() ? "until fixed" : this.outage.figures().atMost();
 		}
 
 		/** Formats the range from the shortest outage to the longest. */
 		public String span() {
-			if (this.outage == null || this.outage.worst() == 0) {
+			if (this.outage == null || this.outage.figures().boundSeconds() == 0) {
 				return "No outage";
 			}
-			return (this.outage.unbounded() ? "Until someone fixes it, and then " : "")
-					+ String.format(Locale.ROOT, "%.1f to ", this.outage.best()) + seconds(this.outage.worst());
+			return (this.outage.unbounded() ? "Until someone fixes it, and then " : "") + this.outage.figures().range();
 		}
 
 		/** Formats the expected outage. */
 		public String likely() {
-			return seconds((this.outage != null) ? this.outage.expected() : 0);
-		}
-
-		private static String seconds(double seconds) {
-			return rounded(seconds, 1) + " s";
+			return (this.outage != null) ? this.outage.figures().usually() : "–";
 		}
 
 		/** Left end of the bar. */
@@ -197,8 +192,10 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 
 		/** Width of the bar, with a minimum that keeps it visible. */
 		public String width() {
-			return (this.outage == null) ? percent(0, this.seconds) : this.outage.unbounded() ? "100%"
-					: percent(Math.max(this.seconds / 200.0, this.outage.worst() - this.outage.best()), this.seconds);
+			return (this.outage == null) ? percent(0, this.seconds)
+					: this.outage.unbounded() ? "100%" : percent(
+							Math.max(this.seconds / 200.0, this.outage.figures().boundSeconds() - this.outage.best()),
+							this.seconds);
 		}
 
 		/** Position of the marker for the expected outage. */

@@ -18,8 +18,6 @@ import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.forecast.ServerLoss;
 import dev.pghaadvisor.forecast.Shortfalls;
-import dev.pghaadvisor.forecast.evidence.DrillSummary;
-import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Restore;
@@ -162,7 +160,7 @@ final class KeyResults {
 		}
 		if (plan.unsafeSettings().contains("fsync")) {
 			// Without fsync, a power loss can corrupt the database.
-			tiles.set(1, new ReportView.Tile(tiles.get(1).about(), Messages.text("loss.no-bound"),
+			tiles.set(1, new ReportView.Tile("loss", tiles.get(1).about(), Messages.text("loss.no-bound"),
 					Messages.text("miss.own-commits", "fsync"), decision.kept("rpo")));
 		}
 		tiles.addAll(siteTiles(plan));
@@ -183,10 +181,12 @@ final class KeyResults {
 		boolean zero = Shortfalls.allowedLoss(plan.advice().answers()) == 0;
 		return OtherSite.of(plan)
 			.filter((other) -> !plan.shape().single())
-			.map((other) -> List.of(new ReportView.Tile("Write outage if the leading site fails", "until you promote",
-					Messages.text(other.shape().single() ? "tile.site.one-left" : "tile.site.cluster-left"), null),
-					new ReportView.Tile(Messages.text("tile.site.loss"), OneServer.words(ServerLoss.LATEST_COMMITS),
-							Messages.text("tile.site.lag"), zero ? Boolean.FALSE : null)))
+			.map((other) -> List
+				.of(new ReportView.Tile("site-outage", "Write outage if the leading site fails", "until you promote",
+						Messages.text(other.shape().single() ? "tile.site.one-left" : "tile.site.cluster-left"), null),
+						new ReportView.Tile("site-loss", Messages.text("tile.site.loss"),
+								OneServer.words(ServerLoss.LATEST_COMMITS), Messages.text("tile.site.lag"),
+								zero ? Boolean.FALSE : null)))
 			.orElse(List.of());
 	}
 
@@ -200,24 +200,22 @@ final class KeyResults {
 		String about = Messages.text("tile.outage");
 		String limit = limit(allowed, answers, "rto");
 		if (bound.unbounded()) {
-			return new ReportView.Tile(about, bound.words(),
+			return new ReportView.Tile("outage", about, bound.words(),
 					limit + (lost.unbounded() ? lost.how() : Messages.text("miss.own-delay.because")), kept);
 		}
-		String measured = lost.runs().isEmpty() ? "Not measured with these settings."
-				: "Measured%s: %s.".formatted(lost.earlierFiles() ? " with earlier files" : "", new DrillSummary(
-						new Evidence.Drill(lost.scenario().id(), Evidence.Expected.of(lost), false, 0, lost.runs()))
-					.outageRange());
-		return new ReportView.Tile(about, Messages.text("tile.about", bound.typical()), limit + measured, kept,
-				Message.of("tile.outage-bound", bound.seconds()));
+		String measured = lost.runs().isEmpty() ? "Not measured with these settings." : "Measured%s: %s."
+			.formatted(lost.earlierFiles() ? " with earlier files" : "", OutageFigures.measured(lost));
+		return new ReportView.Tile("outage", about, Messages.text("tile.about", bound.typical()), limit + measured,
+				kept, Message.of("tile.outage-bound", bound.seconds()));
 	}
 
 	private static ReportView.Tile loss(DataLoss loss, Answers answers, @Nullable Boolean kept) {
 		String about = "Data loss if the leader fails";
 		String limit = limit(Shortfalls.allowedLoss(answers), answers, "rpo");
 		if (!loss.possible()) {
-			return new ReportView.Tile(about, loss.words(), limit + Messages.text("tile.no-loss"), kept);
+			return new ReportView.Tile("loss", about, loss.words(), limit + Messages.text("tile.no-loss"), kept);
 		}
-		return new ReportView.Tile(about, loss.rare() ? loss.words() : Messages.text("tile.under-a-second"),
+		return new ReportView.Tile("loss", about, loss.rare() ? loss.words() : Messages.text("tile.under-a-second"),
 				limit.strip(), kept,
 				Message.of(loss.rare() ? "tile.rare-bound" : "tile.loss-bound", loss.wholeSeconds(), loss.megabytes()));
 	}
@@ -231,7 +229,7 @@ final class KeyResults {
 			.map((one) -> " Only " + one.percent() + "% if hosts share hardware.")
 			.orElse("");
 		boolean promised = year.budgetSeconds() > 0;
-		return new ReportView.Tile("Estimated availability", year.percent() + "%",
+		return new ReportView.Tile("availability", "Estimated availability", year.percent() + "%",
 				(promised ? "Target: " + year.target() + "%" + unasked(answers, "availability") + "." + otherwise
 						: "No target.") + excluded,
 				kept);
@@ -252,9 +250,9 @@ final class KeyResults {
 
 	private static List<ReportView.Tile> disaster(Restore restore) {
 		return List.of(
-				new ReportView.Tile("Data loss if all hosts are lost", "≈ " + Restore.ARCHIVE_TIMEOUT + " s",
-						"more if archiving is behind", null),
-				new ReportView.Tile("Time to restore", "≈ " + restore.time(),
+				new ReportView.Tile("total-loss", "Data loss if all hosts are lost",
+						"≈ " + Restore.ARCHIVE_TIMEOUT + " s", "more if archiving is behind", null),
+				new ReportView.Tile("restore", "Time to restore", "≈ " + restore.time(),
 						"estimated for %d GB at %d Mbit/s, plus WAL replay".formatted(restore.gigabytes(),
 								restore.link()),
 						null));
@@ -263,11 +261,11 @@ final class KeyResults {
 	private static ReportView.Tile work(Recommendation recommendation, ClusterPlan plan) {
 		OtherSite standby = OtherSite.of(plan).orElse(null);
 		if (standby != null) {
-			return new ReportView.Tile("To operate", Messages.text("tile.machines", standby.total()),
+			return new ReportView.Tile("work", "To operate", Messages.text("tile.machines", standby.total()),
 					standby.services() + " services.", null);
 		}
 		Design other = plan.shape().design().other();
-		return new ReportView.Tile("To operate",
+		return new ReportView.Tile("work", "To operate",
 				plan.hosts().size() + (plan.shape().extraBackupHost() ? " hosts + 1 for backups" : " hosts"),
 				plan.shape().services() + " services."
 						+ recommendation.explanation()

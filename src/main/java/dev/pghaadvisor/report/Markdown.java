@@ -71,10 +71,4 @@ public final class Markdown {
 		return " (" + view.chosen().toLowerCase(Locale.ROOT) + ")";
 	}
 
-	/** Formats seconds with up to two decimal places. */
-	public static String seconds(double value) {
-		String number = (value == Math.rint(value)) ? "%.0f" : (value < 1) ? "%.2f" : "%.1f";
-		return String.format(Locale.ROOT, number + " s", value);
-	}
-
 }

@@ -33,7 +33,7 @@ record OneServer(ClusterPlan plan) {
 	}
 
 	ReportView.Tile outage(String limit, @Nullable Boolean kept) {
-		return new ReportView.Tile("Write outage if the server fails",
+		return new ReportView.Tile("outage", "Write outage if the server fails",
 				standby() ? "until you promote" : "until it is back", limit + "No host takes over automatically.",
 				kept);
 	}
@@ -45,7 +45,7 @@ record OneServer(ClusterPlan plan) {
 			case SINCE_OWN_BACKUP -> "It depends on your own backups.";
 			case EVERYTHING -> "The server has the only copy.";
 		};
-		return new ReportView.Tile("Data loss if the disk is lost", words(loss), limit + why, kept);
+		return new ReportView.Tile("loss", "Data loss if the disk is lost", words(loss), limit + why, kept);
 	}
 
 	static String words(ServerLoss loss) {
@@ -59,8 +59,9 @@ record OneServer(ClusterPlan plan) {
 
 	ReportView.Tile work() {
 		Shape shape = this.plan.shape();
-		return new ReportView.Tile("To operate", "1 host" + (shape.addOns().backupHost() ? " + 1 for backups" : ""),
-				shape.services() + " services.", null);
+		return new ReportView.Tile("work", "To operate",
+				"1 host" + (shape.addOns().backupHost() ? " + 1 for backups" : ""), shape.services() + " services.",
+				null);
 	}
 
 	ReportView.Side side(List<Outage> outages) {
@@ -72,7 +73,7 @@ record OneServer(ClusterPlan plan) {
 				List.of("A PostgreSQL crash or a reboot, with a pause"),
 				List.of(standby() ? "The failure of the first server, until you promote the second"
 						: "The failure of the server or its disk"),
-				List.of("Fewest machines and components"), outages, List.of());
+				List.of("Fewest machines and components"), outages, List.of(), Messages.text("outage.whose-server"));
 	}
 
 	private boolean standby() {

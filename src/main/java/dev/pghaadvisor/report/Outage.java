@@ -11,16 +11,19 @@ import io.swagger.v3.oas.annotations.media.Schema;
  * @param runs the runs measured with exactly these settings. Absent from reports up to
  * schema version 3
  * @param lanes expected client timelines. Absent from reports up to schema version 4
+ * @param figures the times that are shown (since schema 13)
  */
 @Schema(name = "Span")
 public record Outage(String scenario, String title, double best, double expected, double worst, boolean unbounded,
-		String clientSees, String how, String evidence, String recording, List<Run> runs, List<Expected> lanes) {
+		String clientSees, String how, String evidence, String recording, List<Run> runs, List<Expected> lanes,
+		OutageFigures figures) {
 
 	/** Fills in the fields that older stored reports lack. */
 	public Outage {
 		recording = ReportView.orEmpty(recording);
 		runs = ReportView.orEmpty(runs);
 		lanes = ReportView.orEmpty(lanes);
+		figures = (figures != null) ? figures : EarlierReports.figures(best, expected, worst);
 	}
 
 	/**

@@ -16,6 +16,7 @@ import dev.pghaadvisor.forecast.evidence.DesignTable;
 import dev.pghaadvisor.forecast.evidence.RecordedSetup;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.text.Message;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
  * A recorded power loss on the leader, without and with HAProxy. Each side shows the run
@@ -32,6 +33,7 @@ public record Replay(int seconds, LocalDate recorded, List<Side> sides) {
 	 * @param proxies the hosts that run HAProxy
 	 * @param failed the host that loses power
 	 */
+	@Schema(name = "ReplaySide")
 	public record Side(RecordedSetup setup, List<String> proxies, List<String> databases, String failed,
 			List<Phase> phases, List<Track> tracks) {
 
@@ -76,6 +78,12 @@ public record Replay(int seconds, LocalDate recorded, List<Side> sides) {
 
 	/** One client's bar, and how long it went without a result. */
 	public record Track(Message client, ClientLane lane, Message result) {
+	}
+
+	/** The recording of the full design that is closest to these hosts. */
+	static RecordedSetup nearest(List<ReportView.Machine> machines) {
+		return machines.stream().anyMatch((host) -> host.has(Role.HAPROXY) && !host.has(Role.POSTGRESQL))
+				? RecordedSetup.OWN_HOSTS : RecordedSetup.SHARED_HOSTS;
 	}
 
 	public static Replay of(RecordedSetup full) {

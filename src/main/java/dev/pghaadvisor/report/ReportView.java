@@ -1,6 +1,5 @@
 package dev.pghaadvisor.report;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -8,8 +7,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Remedy;
-import dev.pghaadvisor.forecast.Forecasts;
-import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Finding;
@@ -63,6 +60,8 @@ import org.jspecify.annotations.Nullable;
  * @param decision the requirements' verdicts and what to order (since schema 10)
  * @param clusterChange what the files do to a running cluster, or null for a new one
  * (since schema 11)
+ * @param replay the recorded power loss in both designs, or null without failover (since
+ * schema 13)
  */
 public record ReportView(int schema, @Nullable String design, String headline, String summary, String why,
 		String margin, String advised, List<Tile> tiles, String cluster, CoverPage sheet, List<GivenAnswer> answers,
@@ -70,10 +69,11 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		List<Notice> blockers, List<Side> sides, List<Size> sizes, String rebuild, List<Machine> machines,
 		List<Port> ports, List<Chosen> settings, @Nullable Budget availability, List<String> steps,
 		List<String> missing, String topology, String rulesVersion, String generatorVersion, Alternatives alternatives,
-		List<Contrast> comparison, Facts facts, Decision decision, @Nullable ClusterChange clusterChange) {
+		List<Contrast> comparison, Facts facts, Decision decision, @Nullable ClusterChange clusterChange,
+		@Nullable Replay replay) implements Report {
 
 	/** The current schema version. */
-	static final int SCHEMA = 12;
+	static final int SCHEMA = 13;
 
 	/** The option for "I don't know". */
 	private static final String UNKNOWN = "unknown";
@@ -102,6 +102,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		comparison = orEmpty(comparison);
 		decision = (decision != null) ? decision : Decision.NONE;
 		facts = (facts != null) ? facts : EarlierReports.facts(headline, topology, steps, alternatives);
+		replay = (schema == 12 && !comparison.isEmpty()) ? EarlierReports.replay(machines) : replay;
 	}
 
 	/** Returns an empty string for a field that is missing from older stored reports. */
@@ -125,42 +126,6 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return (list != null) ? List.copyOf(list) : List.of();
 	}
 
-	/**
-	 * Returns the cluster's name. The result is empty if the cluster still has the
-	 * example name.
-	 */
-	public String name() {
-		return this.cluster.equals(Inventory.EXAMPLE_NAME.value()) ? "" : this.cluster;
-	}
-
-	/** Label for the report's design and size. */
-	public String chosen() {
-		return this.advised.isEmpty() ? "Recommended" : "Yours";
-	}
-
-	/**
-	 * Counts the answers from one source: given, default, derived, changed or assumed.
-	 */
-	public long answersFrom(String source) {
-		return this.answers.stream().filter((answer) -> answer.source().equals(source)).count();
-	}
-
-	public List<GivenAnswer> answered(String source) {
-		return this.answers.stream().filter((answer) -> answer.source().equals(source)).toList();
-	}
-
-	/** Adds the stated size of the database to a link's parameters. */
-	public Map<String, String> withSize(Map<String, String> parameters) {
-		Map<String, String> all = new LinkedHashMap<>(parameters);
-		all.putAll(this.facts.carried());
-		return all;
-	}
-
-	/** Adds the stated size of the database to a query string. */
-	public String link(String query) {
-		return this.facts.carried().isEmpty() ? query : query + "&" + query(this.facts.carried());
-	}
-
 	/** Returns the single-answer changes that would lead to the other design. */
 	public List<Change> flips() {
 		return this.changes.stream().filter((change) -> change.near() && !change.brief().isEmpty()).toList();
@@ -179,19 +144,10 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 			.toList();
 	}
 
-	/** Describes the report for a link preview, without names or addresses. */
-	public String preview() {
-		HaproxyAnswer haproxy = this.decision.haproxy();
-		return ((haproxy != null && !this.facts.suggested()) ? haproxy.title() + ". " : "") + this.headline + "."
-				+ (this.decision.requirements().isEmpty() ? "" : " " + this.decision.score() + ".")
-				+ this.tiles.stream()
-					.map((tile) -> " " + tile.about() + ": " + tile.value() + ".")
-					.collect(Collectors.joining());
-	}
-
 	/**
 	 * Before schema 9, a rule's id didn't stand for the sentence that was stored with it.
 	 */
+	@Override
 	public Message said(Message sentence) {
 		return (this.schema < 9) ? Message.plain(sentence.english()) : sentence;
 	}
@@ -199,29 +155,31 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	/**
 	 * Before schema 12, a report had no page of details, so its own page shows them.
 	 */
+	@Override
 	public boolean inOnePiece() {
 		return this.schema < 12;
 	}
 
-	/** The headline, with its key if it has one. */
-	public Message title() {
-		return (this.clusterChange != null) ? this.clusterChange.headline() : Message.plain(this.headline);
+	/** The template that lays this report out. */
+	public String layout() {
+		return (this.schema <= EarlierReports.LAST_SCHEMA) ? "report/earlier" : "report/document";
 	}
 
-	public Brief brief() {
-		return new Brief(this);
+	@Override
+	public List<Side> ownSide() {
+		return this.sides.stream().limit(1).toList();
 	}
 
-	/** Returns whether the cluster has one member, so that nothing fails over. */
+	@Override
+	public List<String> designs() {
+		return this.sides.stream().map(Side::title).toList();
+	}
+
+	@Override
 	public boolean single() {
 		return this.settings.stream()
 			.anyMatch((setting) -> setting.name().equals(Footprint.CHOICE.id())
 					&& setting.value().equals(Footprint.SIMPLE_1.id()));
-	}
-
-	/** Returns a chart that compares both designs for every failure. */
-	public FailureChart failures() {
-		return FailureChart.of(this.sides);
 	}
 
 	/**
@@ -252,12 +210,18 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	 * A key result. The {@code kept} field shows whether the target is met, and is null
 	 * if there is no target.
 	 *
+	 * @param id what the tile states, such as outage or loss (since schema 13)
 	 * @param bound the worst case if the value is the usual one (since schema 12)
 	 */
-	public record Tile(String about, String value, String wish, @Nullable Boolean kept, @Nullable Message bound) {
+	public record Tile(String id, String about, String value, String wish, @Nullable Boolean kept,
+			@Nullable Message bound) {
 
-		public Tile(String about, String value, String wish, @Nullable Boolean kept) {
-			this(about, value, wish, kept, null);
+		public Tile {
+			id = orEmpty(id);
+		}
+
+		public Tile(String id, String about, String value, String wish, @Nullable Boolean kept) {
+			this(id, about, value, wish, kept, null);
 		}
 
 		/** The bound and the other small print. */
@@ -339,9 +303,12 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	 * @param kind the id of a {@link Finding.Kind} (since schema 12)
 	 * @param words the sentences with their keys, unless the rule's id gives the keys
 	 * (since schema 12)
+	 * @param sharedRemedy the remedy of the requirement that the warning is about, if it
+	 * replaces the warning's own (since schema 13)
 	 */
 	public record Notice(String rule, String message, String because, String change, List<RuleSource> sources,
-			Boolean missed, String harm, @Nullable Fix fix, String kind, @Nullable Words words) {
+			Boolean missed, String harm, @Nullable Fix fix, String kind, @Nullable Words words,
+			@Nullable Remedy sharedRemedy) {
 
 		/** Fills in the fields that older stored reports lack. */
 		public Notice {
@@ -359,12 +326,18 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		}
 
 		public Message remedy() {
+			if (this.sharedRemedy != null) {
+				return this.sharedRemedy.words();
+			}
 			return (this.words != null) ? this.words.change() : ofRule(this.rule, "change", this.change);
 		}
 
-		/** What the fix gives up, as a sentence to append. */
+		/**
+		 * What the fix gives up, as a sentence to append, unless the change already says
+		 * it.
+		 */
 		public String inReturn() {
-			return (this.fix != null) ? Remedy.inReturn(this.fix.givesUp()) : "";
+			return (this.fix != null && this.sharedRemedy == null) ? Remedy.inReturn(this.fix.givesUp()) : "";
 		}
 
 		boolean has(Harm level) {
@@ -400,18 +373,16 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	/**
 	 * One of the two designs, evaluated for the given answers. Reports stored with schema
 	 * version 1 have no measurements.
+	 *
+	 * @param whose the clients that the figures apply to (since schema 13)
 	 */
 	public record Side(String design, String title, boolean recommended, int hosts, List<String> parts,
 			String vipHolder, List<String> survives, List<String> doesNotSurvive, List<String> gains,
-			List<Outage> forecasts, List<String> measured) {
+			List<Outage> forecasts, List<String> measured, String whose) {
 
 		public Side {
 			measured = orEmpty(measured);
-		}
-
-		/** Describes the kind of client that the forecasts apply to. */
-		public String whose() {
-			return Forecasts.WHOSE;
+			whose = (whose != null) ? whose : EarlierReports.WHOSE;
 		}
 
 	}

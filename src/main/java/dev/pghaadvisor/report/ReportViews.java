@@ -5,13 +5,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.Remedy;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -56,45 +56,7 @@ final class ReportViews {
 	private ReportViews() {
 	}
 
-	static ReportView of(Recommendation recommendation, CoverPage cover, @Nullable ClusterChange change, Depth depth) {
-		boolean whole = depth == Depth.WHOLE;
-		Advice advice = recommendation.advice();
-		Questionnaire questionnaire = advice.answers().questionnaire();
-		ClusterPlan plan = recommendation.plan();
-		Design design = advice.design();
-		Optional<Finding> instead = Alternatives.verdict(advice)
-			.filter((one) -> change == null && (plan == null || plan.inventory().isExample()));
-		ReportView.Facts facts = facts(plan, (change != null) ? change.steps() : Steps.of(recommendation),
-				instead.isPresent());
-		Decision decision = whole ? Decision.of(recommendation) : Decision.verdicts(recommendation);
-		List<ReportView.Notice> warnings = ranked(recommendation.warnings())
-			.map((warning) -> whole ? weighed(warning, recommendation) : notice(warning, advice))
-			.toList();
-		return new ReportView(ReportView.SCHEMA, (design != null) ? design.id() : null,
-				instead.map((one) -> one.message().replaceFirst("[.]$", ""))
-					.orElse((change != null) ? change.headline().english()
-							: Wording.headline(plan, recommendation.keepsRunning())),
-				instead.filter((one) -> plan == null).map(Finding::because).orElse(Wording.summary(plan)),
-				instead.filter((one) -> plan != null).map(Finding::because).orElse(KeyResults.why(recommendation)),
-				KeyResults.margin(advice), KeyResults.advised(recommendation),
-				(depth != Depth.PANEL) ? KeyResults.tiles(recommendation, decision) : List.of(),
-				(plan != null) ? plan.inventory().cluster().value() : "", cover,
-				advice.answers().all().stream().map((answer) -> answer(answer, facts)).toList(),
-				reasons(advice, questionnaire),
-				whole ? advice.nearMisses().stream().map((near) -> almost(near, questionnaire)).toList() : List.of(),
-				(whole || plan == null) ? changes(recommendation.explanation().counterfactuals(), advice.answers())
-						: List.of(),
-				warnings, advice.blockers().stream().map((blocker) -> notice(blocker, advice)).toList(),
-				whole ? Sides.of(recommendation) : List.of(), whole ? SizeTable.of(recommendation) : List.of(),
-				SizeTable.rebuild(plan), machines(plan), whole ? ports(plan) : List.of(), settings(plan, advice),
-				whole ? budget(recommendation.assessment()) : null,
-				facts.steps().stream().map(Message::english).toList(), recommendation.missing(),
-				(whole && plan != null) ? Topology.svg(plan) : "", advice.rulesVersion(), GeneratorVersion.current(),
-				Alternatives.of(recommendation, warnings), whole ? Contrasts.of(recommendation) : List.of(), facts,
-				decision, change);
-	}
-
-	private static ReportView.Facts facts(@Nullable ClusterPlan plan, List<Message> steps, boolean suggested) {
+	static ReportView.Facts facts(@Nullable ClusterPlan plan, List<Message> steps, boolean suggested) {
 		if (plan == null) {
 			return new ReportView.Facts("", List.of(), steps, suggested, ReportView.Facts.USUAL_TILES, Map.of());
 		}
@@ -107,7 +69,7 @@ final class ReportViews {
 					.orElse(Map.of()));
 	}
 
-	private static ReportView.GivenAnswer answer(Answer answer, ReportView.Facts facts) {
+	static ReportView.GivenAnswer answer(Answer answer, ReportView.Facts facts) {
 		String size = answer.question().id().equals(DatabaseSize.CHOICE.id()) ? facts.carried().get(StatedSize.FIELD)
 				: null;
 		String source = switch (answer.source()) {
@@ -126,7 +88,7 @@ final class ReportViews {
 	 * Lists the rules that determined the recommendation. Settings appear in a separate
 	 * table.
 	 */
-	private static List<ReportView.Reason> reasons(Advice advice, Questionnaire questionnaire) {
+	static List<ReportView.Reason> reasons(Advice advice) {
 		return deciding(advice)
 			.map((finding) -> new ReportView.Reason(finding.rule(), finding.effect().side().map(Design::id).orElse(""),
 					finding.effect().word() + " " + finding.effect().detail(), finding.because(),
@@ -157,7 +119,7 @@ final class ReportViews {
 			.toList();
 	}
 
-	private static ReportView.AlmostFired almost(NearMiss near, Questionnaire questionnaire) {
+	static ReportView.AlmostFired almost(NearMiss near, Questionnaire questionnaire) {
 		return new ReportView.AlmostFired(near.rule(), near.because(),
 				near.missing()
 					.entrySet()
@@ -170,7 +132,7 @@ final class ReportViews {
 	 * Lists small changes first. If there are no small changes, every change is treated
 	 * as small.
 	 */
-	private static List<ReportView.Change> changes(List<Counterfactual> counterfactuals, Answers answers) {
+	static List<ReportView.Change> changes(List<Counterfactual> counterfactuals, Answers answers) {
 		List<ReportView.Change> changes = counterfactuals.stream()
 			.map((one) -> change(one, answers))
 			.sorted(Comparator.comparing((one) -> !one.near()))
@@ -220,10 +182,14 @@ final class ReportViews {
 	}
 
 	/** Only offers a fix that works, and says what it gives up. */
-	private static ReportView.Notice weighed(Finding warning, Recommendation recommendation) {
+	static ReportView.Notice weighed(Finding warning, Recommendation recommendation) {
 		Map<String, String> change = warning.effect().fix();
 		Advice advice = recommendation.advice();
-		return notice(warning,
+		Remedy shared = recommendation.explanation().remedy(warning).orElse(null);
+		if (shared != null) {
+			return notice(warning, shared, fix(shared.answers(), advice, shared.givesUp()));
+		}
+		return notice(warning, null,
 				!isOffered(change, advice) ? null
 						: recommendation.explanation()
 							.tradeOff(warning)
@@ -241,13 +207,14 @@ final class ReportViews {
 	}
 
 	static ReportView.Notice notice(Finding finding, Advice advice) {
-		return notice(finding, fix(finding.effect().fix(), advice, List.of()));
+		return notice(finding, null, fix(finding.effect().fix(), advice, List.of()));
 	}
 
-	private static ReportView.Notice notice(Finding finding, ReportView.@Nullable Fix fix) {
-		return new ReportView.Notice(finding.rule(), finding.message(), finding.because(), finding.change(),
-				finding.sources(), finding.effect() instanceof Effect.Miss, finding.effect().harm().id(), fix,
-				finding.kind().id(), finding.words());
+	private static ReportView.Notice notice(Finding finding, @Nullable Remedy shared, ReportView.@Nullable Fix fix) {
+		return new ReportView.Notice(finding.rule(), finding.message(), finding.because(),
+				(shared != null) ? shared.inYaml() : finding.change(), finding.sources(),
+				finding.effect() instanceof Effect.Miss, finding.effect().harm().id(), fix, finding.kind().id(),
+				finding.words(), shared);
 	}
 
 	static ReportView.@Nullable Fix fix(Map<String, String> change, Advice advice, List<Message> givesUp) {
@@ -280,7 +247,7 @@ final class ReportViews {
 				host.roles().stream().map(Role::id).toList(), site);
 	}
 
-	private static List<ReportView.Port> ports(@Nullable ClusterPlan plan) {
+	static List<ReportView.Port> ports(@Nullable ClusterPlan plan) {
 		if (plan == null) {
 			return List.of();
 		}
@@ -356,7 +323,7 @@ final class ReportViews {
 		return settings;
 	}
 
-	private static @Nullable Budget budget(@Nullable Assessment cluster) {
+	static @Nullable Budget budget(@Nullable Assessment cluster) {
 		if (cluster == null) {
 			return null;
 		}

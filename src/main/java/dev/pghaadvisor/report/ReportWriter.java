@@ -39,8 +39,9 @@ public final class ReportWriter {
 		return view(recommendation, CoverPage.EMPTY);
 	}
 
-	public ReportView view(Recommendation recommendation, Depth depth) {
-		return ReportViews.of(recommendation, CoverPage.EMPTY, null, depth);
+	/** The report for a page, which only words the sections that the page reads. */
+	public Report sections(Recommendation recommendation) {
+		return new LiveReport(recommendation, null);
 	}
 
 	/** Builds the report with a cover page. */
@@ -52,7 +53,7 @@ public final class ReportWriter {
 	 * Builds the report, which describes a change to a running cluster if there is one.
 	 */
 	public ReportView view(Recommendation recommendation, CoverPage cover, @Nullable ClusterChange change) {
-		return ReportViews.of(recommendation, cover, change, Depth.WHOLE);
+		return new LiveReport(recommendation, change).whole(cover);
 	}
 
 	/** Renders the verdict, the key results and the risks as plain text. */

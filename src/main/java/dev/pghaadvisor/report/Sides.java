@@ -29,10 +29,10 @@ final class Sides {
 		return recommendation.explanation().designForecasts().stream().map(Sides::side).toList();
 	}
 
-	private static ReportView.Side side(DesignForecast forecast) {
+	static ReportView.Side side(DesignForecast forecast) {
 		Assessment cluster = forecast.assessment();
 		Shape shape = cluster.shape();
-		List<Outage> outages = forecast.forecasts().stream().map(Sides::outage).toList();
+		List<Outage> outages = forecast.forecasts().stream().map((one) -> outage(one, cluster)).toList();
 		if (shape.single()) {
 			return new OneServer(cluster.plan()).side(outages);
 		}
@@ -41,7 +41,8 @@ final class Sides {
 		return new ReportView.Side(design.id(), Wording.title(design, shape.entry()),
 				design == cluster.plan().shape().design(), shape.nodes().hosts(), parts(shape.nodes(), shape.entry()),
 				Wording.entryPoint(design, shape.entry()), SurvivalClaims.english(claims.survives()),
-				SurvivalClaims.english(claims.doesNotSurvive()), gains(cluster), outages, forecast.measured());
+				SurvivalClaims.english(claims.doesNotSurvive()), gains(cluster), outages, forecast.measured(),
+				Messages.text("outage.whose"));
 	}
 
 	private static List<String> gains(Assessment cluster) {
@@ -118,7 +119,7 @@ final class Sides {
 		return entry.balanced() ? "A load balancer, which isn't part of the bundle" : "Drivers with a list of hosts";
 	}
 
-	private static Outage outage(Forecast forecast) {
+	private static Outage outage(Forecast forecast, Assessment cluster) {
 		return new Outage(forecast.scenario().id(), forecast.scenario().title(), forecast.best(), forecast.expected(),
 				forecast.worst(), forecast.unbounded(), forecast.clientSees(), forecast.how(), forecast.evidence(),
 				forecast.recording(),
@@ -129,7 +130,8 @@ final class Sides {
 				forecast.lanes()
 					.stream()
 					.map((lane) -> new Outage.Expected(lane.client(), lane.lane().toString()))
-					.toList());
+					.toList(),
+				OutageFigures.of(forecast, cluster));
 	}
 
 }

@@ -3,10 +3,12 @@ package dev.pghaadvisor.request;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Remedy;
 import dev.pghaadvisor.advice.SizeOption;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -40,8 +42,14 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 				recommendation.explanation().counterfactuals().stream().map(CounterfactualDocument::of).toList(),
 				recommendation.warnings().stream().map((one) -> NoticeDocument.of(one, recommendation)).toList(),
 				advice.blockers().stream().map((one) -> NoticeDocument.of(one, recommendation)).toList(),
-				recommendation.forecasts().stream().map(ForecastDocument::of).toList(), sizes(recommendation),
-				advised.notices(), (plan != null) ? plan.inventoryMap() : null);
+				recommendation.explanation()
+					.designForecasts()
+					.stream()
+					.flatMap((side) -> side.forecasts()
+						.stream()
+						.map((one) -> ForecastDocument.of(one, side.assessment())))
+					.toList(),
+				sizes(recommendation), advised.notices(), (plan != null) ? plan.inventoryMap() : null);
 	}
 
 	private static List<SizeDocument> sizes(Recommendation recommendation) {
@@ -132,12 +140,20 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 
 	}
 
+	/**
+	 * The seconds until new connections can write.
+	 *
+	 * @param atMost the bound that pages show, which includes pools and queries on
+	 * replicas, or null if there is none
+	 */
 	public record ForecastDocument(String scenario, String design, double best, double expected, double worst,
-			boolean unbounded, String evidence) {
+			boolean unbounded, String evidence, @Nullable Double atMost) {
 
-		static ForecastDocument of(Forecast forecast) {
+		static ForecastDocument of(Forecast forecast, Assessment cluster) {
+			OptionalDouble bound = cluster.bound(forecast);
 			return new ForecastDocument(forecast.scenario().id(), forecast.design().id(), forecast.best(),
-					forecast.expected(), forecast.worst(), forecast.unbounded(), forecast.evidence());
+					forecast.expected(), forecast.worst(), forecast.unbounded(), forecast.evidence(),
+					(bound.isEmpty() || forecast.unbounded()) ? null : Double.valueOf(Math.ceil(bound.getAsDouble())));
 		}
 
 	}

@@ -61,7 +61,7 @@ class BriefTests {
 	void drawsTheBackupHostAndTheEntryPoint() {
 		Brief brief = brief(Map.of("criticality", "internal", "backups", "host"));
 		assertThat(brief.drawing().others()).extracting(Drawing.Node::job).isEqualTo(List.of("Backups"));
-		assertThat(brief.view().topology()).contains(">backup1<", "<desc id=\"topology-text\">");
+		assertThat(((ReportView) brief.view()).topology()).contains(">backup1<", "<desc id=\"topology-text\">");
 		assertThat(brief.drawing().proxyOnDatabases()).isFalse();
 		assertThat(brief(Map.of("read-scaling", "now")).drawing().proxyOnDatabases()).isTrue();
 		assertThat(brief.drawing().entry()).isEqualTo("virtual IP 192.0.2.100");

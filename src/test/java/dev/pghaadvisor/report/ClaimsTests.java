@@ -18,6 +18,7 @@ import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.advice.SeededAnswers;
 import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.Event;
+import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.forecast.ReplicaReads;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.forecast.Survival;
@@ -150,7 +151,7 @@ class ClaimsTests {
 	void everySectionHasTheSameAvailability() {
 		assertThat(SEEDED).allSatisfy((one) -> {
 			Availability year = one.assessment().availability();
-			ReportView view = WRITER.view(one);
+			Report view = WRITER.sections(one);
 			assertThat(view.availability().percent()).isEqualTo(year.percent());
 			assertThat(view.tiles()).extracting(ReportView.Tile::value).contains(year.percent() + "%");
 			assertThat(view.sizes()).filteredOn(ReportView.Size::recommended)
@@ -161,6 +162,52 @@ class ClaimsTests {
 				.hasSize(year.fits() ? 0 : 1)
 				.allMatch((warning) -> warning.headline().arguments().get(0).equals(Double.valueOf(year.percent())));
 		});
+	}
+
+	@Test
+	void theOutageHasOneBoundInWholeSeconds() {
+		assertThat(SEEDED).filteredOn((one) -> !one.assessment().outage().unbounded())
+			.isNotEmpty()
+			.allSatisfy((one) -> {
+				OutageBound bound = one.assessment().outage();
+				Report report = WRITER.sections(one);
+				FailureChart.Band row = report.brief().commonFailures().get(0).bands().get(0);
+				assertThat(List.of(row.likely(), row.most())).containsExactly(bound.typical() + " s",
+						bound.seconds() + " s");
+				assertThat(report.tiles()).filteredOn((tile) -> tile.id().equals("outage"))
+					.extracting((tile) -> tile.bound().arguments().get(0))
+					.containsExactly(bound.seconds());
+				assertThat(report.comparison().get(0).cells().get(0)).isEqualTo(bound.words());
+				assertThat(one.assessment().bound(bound.lost())).hasValue(bound.seconds());
+				assertThat(report.ownSide().get(0).forecasts()).extracting(Outage::figures)
+					.noneMatch((shown) -> (shown.usually() + shown.atMost() + shown.range()).contains("."));
+			});
+	}
+
+	@Test
+	void aWarningOffersTheRemedyOfItsRequirement() {
+		List<Report> reports = new ArrayList<>(SEEDED.stream().map(WRITER::sections).toList());
+		reports.addAll(List.of(view("without-standby=continue", Map.of()), view("availability=99.999", Map.of())));
+		Set<String> seen = new TreeSet<>();
+		for (Report report : reports) {
+			report.decision()
+				.unmet()
+				.stream()
+				.filter((verdict) -> verdict.remedy() != null)
+				.forEach((verdict) -> report.warnings()
+					.stream()
+					.filter((warning) -> warning.fix() != null
+							&& (warning.rule().equals(verdict.question() + "-not-met") || ADVISOR.ruleBook()
+								.traits(warning.rule())
+								.denies()
+								.equals(Optional.of(verdict.question()))))
+					.forEach((warning) -> {
+						seen.add(warning.rule());
+						assertThat(warning.fix().query()).isEqualTo(verdict.fix().query());
+					}));
+		}
+		assertThat(seen).contains("rpo-not-met", "rto-not-met", "availability-not-met",
+				"five-nines-are-not-one-cluster");
 	}
 
 	@Test

@@ -137,10 +137,10 @@ class DocumentsTests {
 
 	private static ReportView hostile(ReportView view) {
 		ReportView.Notice notice = new ReportView.Notice("rule", HOSTILE, HOSTILE, HOSTILE, List.of(), true, "grave",
-				new ReportView.Fix(HOSTILE, HOSTILE, List.of(Message.plain(HOSTILE))), "risk", null);
+				new ReportView.Fix(HOSTILE, HOSTILE, List.of(Message.plain(HOSTILE))), "risk", null, null);
 		ReportView.Machine machine = new ReportView.Machine(HOSTILE, HOSTILE, List.of(HOSTILE), HOSTILE);
 		return new ReportView(view.schema(), view.design(), HOSTILE, HOSTILE, HOSTILE, HOSTILE, HOSTILE,
-				List.of(new ReportView.Tile(HOSTILE, HOSTILE, HOSTILE, false)), HOSTILE,
+				List.of(new ReportView.Tile(HOSTILE, HOSTILE, HOSTILE, HOSTILE, false)), HOSTILE,
 				new CoverPage(HOSTILE, HOSTILE, HOSTILE), view.answers(), view.reasons(), view.nearMisses(),
 				view.changes(), List.of(notice), List.of(notice), view.sides(), view.sizes(), view.rebuild(),
 				List.of(machine), view.ports(), view.settings(), view.availability(), List.of(HOSTILE),
@@ -156,7 +156,7 @@ class DocumentsTests {
 						List.of(Message.plain(HOSTILE)), null, List.of(Message.plain(HOSTILE)),
 						new HaproxyAnswer(true, Message.plain(HOSTILE), Message.plain(HOSTILE),
 								List.of(new HaproxyAnswer.Flip(Message.plain(HOSTILE), Map.of())))),
-				null);
+				null, view.replay());
 	}
 
 	private static String text(byte[] bytes) {

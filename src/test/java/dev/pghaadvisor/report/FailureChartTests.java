@@ -68,14 +68,14 @@ class FailureChartTests {
 
 	private static FailureChart failures(Outage... outages) {
 		return FailureChart.of(List.of(new ReportView.Side("simple", "Simple", true, 3, List.of(), "", List.of(),
-				List.of(), List.of(), List.of(outages), List.of())));
+				List.of(), List.of(), List.of(outages), List.of(), "")));
 	}
 
 	private static Outage outage(String scenario, double best, double expected, double worst, boolean unbounded) {
 		return new Outage(scenario, scenario, best, expected, worst, unbounded, "", "", "", "",
 				List.of(new Outage.Run("transaction", 20, 0, ""),
 						new Outage.Run("transaction", 30, 2, "works 1.0, hangs 30.0, works 55.0")),
-				List.of(new Outage.Expected("session", "hangs 20.0, works 99.0")));
+				List.of(new Outage.Expected("session", "hangs 20.0, works 99.0")), null);
 	}
 
 }

@@ -39,7 +39,7 @@ class HaproxyAnswerTests {
 	@Test
 	void theAnswerMatchesTheDesignAndEachFlipReversesIt() {
 		assertThat(ALL).isNotEmpty().allSatisfy((one) -> {
-			HaproxyAnswer answer = WRITER.view(one, Depth.PANEL).decision().haproxy();
+			HaproxyAnswer answer = WRITER.sections(one.withoutAlternatives()).decision().haproxy();
 			Design design = one.plan().shape().design();
 			assertThat(answer.title()).hasToString((design == Design.FULL) ? "Add HAProxy" : "You don't need HAProxy");
 			assertThat(answer.flips()).hasSizeLessThanOrEqualTo(3)

@@ -84,7 +84,8 @@ class StandbyAndSizeTests {
 		assertThat(advice.warnings()).noneMatch((warning) -> warning.rule().equals("copy-outruns-its-slot"));
 		assertThat(view.answered("changed")).extracting(ReportView.GivenAnswer::option).containsExactly("large");
 		assertThat(advice.inventory()).containsEntry("databaseSizeGb", 5120);
-		assertThat(view.link("rpo=zero")).isEqualTo("rpo=zero&databaseSizeGb=5120");
+		assertThat(new ReportLinks(true, true, view.facts().carried(), "", "").advice("rpo=zero"))
+			.isEqualTo("/advice?rpo=zero&databaseSizeGb=5120");
 		assertThatExceptionOfType(InvalidInventoryException.class)
 			.isThrownBy(() -> consult("", Map.of("databaseSizeGb", "huge")));
 	}

@@ -65,7 +65,7 @@ class StoredSchemasTests {
 
 	/** A report keeps its text, even if fields were added later. */
 	@ParameterizedTest
-	@ValueSource(strings = { "3", "4", "5", "6", "7", "8", "9", "10", "11", "12" })
+	@ValueSource(strings = { "3", "4", "5", "6", "7", "8", "9", "10", "11", "12", "13" })
 	void laterSchemasAreReadAndShown(String schema) {
 		ReportView view = stored(schema).view();
 		assertThat(view.schema()).isEqualTo(Integer.parseInt(schema));
@@ -75,6 +75,15 @@ class StoredSchemasTests {
 				"<svg");
 		assertThat(view.brief().drawing().tiers()).isNotEmpty();
 		assertThat(view.tiles()).hasSize(schema.equals("3") ? 0 : (view.schema() < 11) ? 4 : 6);
+	}
+
+	@Test
+	void aReportShowsTheReplayThatWasStoredWithIt() {
+		String json = fixture("schema-13.json").replaceFirst("\"recorded\": ?\"[\\d-]+\"",
+				"\"recorded\":\"2001-02-03\"");
+		assertThat(this.writer.html(JsonMapper.shared().readValue(json, ReportView.class)))
+			.asString(StandardCharsets.UTF_8)
+			.contains("2001-02-03");
 	}
 
 	@Test

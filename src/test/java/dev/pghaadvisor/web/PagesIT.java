@@ -55,6 +55,7 @@ class PagesIT extends BrowserTest {
 		}));
 		pages.put("replaced", at("/advisor?workload=huge&colour=blue"));
 		pages.put("advice-default", at("/advice").andThen(PagesIT::openDetails));
+		pages.put("advice-details", at("/advice/details?derive=all"));
 		pages.put("advice-simple", at(SIMPLE));
 		pages.put("advice-cloud", at("/advice?network=aws&pooler=transaction&backups=s3&monitoring=prometheus")
 			.andThen(PagesIT::enterHosts));
@@ -196,6 +197,8 @@ class PagesIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/advice");
 		page.click("#failures");
+		page.click("a[href$='#failures']");
+		page.locator(".failures").waitFor();
 		for (int width : List.of(360, 641, 768, 1000, 1024, 1280)) {
 			page.setViewportSize(width, 800);
 			assertThat(page.evaluate(
@@ -216,7 +219,7 @@ class PagesIT extends BrowserTest {
 		// A4 with the browser's default margins, in CSS pixels.
 		Page page = open(desktop().setViewportSize(718, 1000));
 		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
-		for (String address : List.of("/advice", "/evidence")) {
+		for (String address : List.of("/advice", "/advice/details", "/evidence")) {
 			page.navigate(address);
 			picture(page, "print" + address.replace('/', '-'));
 			Number right = (Number) page.evaluate(

@@ -64,7 +64,7 @@ class ReadingIT extends BrowserTest {
 		assertThat(page.isVisible(".risks")).isTrue();
 		page.press("summary:has(#failures)", "Enter");
 		assertThat(page.isVisible(".risks")).isFalse();
-		assertThat(page.isVisible(".failures")).isTrue();
+		assertThat(page.isVisible("#if-switchover")).isTrue();
 	}
 
 	@Test

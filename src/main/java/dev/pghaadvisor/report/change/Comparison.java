@@ -1,15 +1,22 @@
 package dev.pghaadvisor.report.change;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.forecast.Assessment;
+import dev.pghaadvisor.report.AbsentTiles;
 import dev.pghaadvisor.report.Drawing;
 import dev.pghaadvisor.report.FailureChart;
+import dev.pghaadvisor.report.Report;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.text.Messages;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the results of two sets of answers.
@@ -29,9 +36,10 @@ public record Comparison(String first, String second, List<Difference> results, 
 	private static final int MAX_ANSWERS_IN_NAME = 2;
 
 	public static Comparison of(ReportWriter writer, Recommendation first, Recommendation second) {
-		ReportView one = writer.view(first);
-		ReportView other = writer.view(second);
-		return new Comparison(unlike(one, other), unlike(other, one), beside(results(one), results(other)),
+		Report one = writer.sections(first);
+		Report other = writer.sections(second);
+		return new Comparison(unlike(one, other), unlike(other, one),
+				results(one, first.assessment(), other, second.assessment()),
 				Differences.between("", answers(one), answers(other)),
 				Differences.ofSettings(first.advice(), Differences.settings(one), second.advice(),
 						Differences.settings(other)),
@@ -39,7 +47,7 @@ public record Comparison(String first, String second, List<Difference> results, 
 				List.of(one.brief().drawing(), other.brief().drawing()));
 	}
 
-	private static String unlike(ReportView view, ReportView other) {
+	private static String unlike(Report view, Report other) {
 		List<String> unlike = view.answers()
 			.stream()
 			.filter((answer) -> other.answers()
@@ -52,45 +60,46 @@ public record Comparison(String first, String second, List<Difference> results, 
 						: "");
 	}
 
-	private static Map<String, String> results(ReportView view) {
-		Map<String, String> results = new LinkedHashMap<>();
-		results.put("Recommendation", view.headline());
-		view.tiles()
-			.stream()
-			.sorted((one, other) -> one.about().compareTo(other.about()))
-			.forEach((tile) -> results.put(tile.about(),
-					tile.value() + (tile.missed() ? ", missed: " + tile.note() : "")));
-		view.tiles()
-			.stream()
-			.filter((tile) -> tile.bound() != null && !tile.missed())
-			.forEach((tile) -> results.put(tile.about(), tile.value() + "; " + tile.bound()));
-		return results;
+	private static List<Difference> results(Report one, @Nullable Assessment first, Report other,
+			@Nullable Assessment second) {
+		// One server has other titles than a cluster for the same facts.
+		Map<String, String> titles = new HashMap<>();
+		Stream.concat(one.tiles().stream(), other.tiles().stream())
+			.forEach((tile) -> titles.merge(tile.id(), tile.about(),
+					(title, next) -> title.equals(next) ? title : Messages.text("tile." + tile.id() + "-of-either")));
+		return Stream.concat(Stream.of(new Difference("Recommendation", one.headline(), other.headline())),
+				titles.entrySet()
+					.stream()
+					.sorted(Map.Entry.comparingByValue())
+					.map((row) -> new Difference(row.getValue(), result(row.getKey(), one, first),
+							result(row.getKey(), other, second))))
+			.toList();
 	}
 
-	private static Map<String, String> answers(ReportView view) {
+	private static String result(String id, Report report, @Nullable Assessment cluster) {
+		return report.tiles()
+			.stream()
+			.filter((tile) -> tile.id().equals(id))
+			.map((tile) -> tile.value()
+					+ (tile.missed() ? ", missed: " + tile.note() : (tile.bound() != null) ? "; " + tile.bound() : ""))
+			.findFirst()
+			.orElseGet(() -> (cluster != null) ? AbsentTiles.value(id, cluster) : Difference.ABSENT);
+	}
+
+	private static Map<String, String> answers(Report view) {
 		return view.answers()
 			.stream()
 			.collect(Collectors.toMap(ReportView.GivenAnswer::question, ReportView.GivenAnswer::answer,
 					(one, other) -> one, LinkedHashMap::new));
 	}
 
-	private static List<Difference> beside(Map<String, String> one, Map<String, String> other) {
-		Map<String, String> all = new LinkedHashMap<>(one);
-		other.forEach(all::putIfAbsent);
-		return all.keySet()
-			.stream()
-			.map((name) -> new Difference(name, one.getOrDefault(name, Difference.ABSENT),
-					other.getOrDefault(name, Difference.ABSENT)))
-			.toList();
-	}
-
 	/**
 	 * Returns both recommended designs, or an empty list if either set of answers has no
 	 * design.
 	 */
-	private static List<ReportView.Side> sides(ReportView one, ReportView other) {
-		return (one.sides().isEmpty() || other.sides().isEmpty()) ? List.of()
-				: List.of(one.sides().get(0), other.sides().get(0));
+	private static List<ReportView.Side> sides(Report one, Report other) {
+		return (one.ownSide().isEmpty() || other.ownSide().isEmpty()) ? List.of()
+				: List.of(one.ownSide().get(0), other.ownSide().get(0));
 	}
 
 	/** Returns the failure chart for both clusters, labelled with the given names. */

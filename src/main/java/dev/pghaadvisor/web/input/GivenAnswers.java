@@ -131,6 +131,17 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		return Built.isIn(this.built);
 	}
 
+	/**
+	 * Returns whether the wizard would fill in a new cluster's omitted answers
+	 * differently.
+	 */
+	public boolean hasEarlierDefaults() {
+		return !running() && this.answers.derive() != Derive.ALL
+				&& !this.answers.with(Derive.wizardDefaults(this.answers.questionnaire()))
+					.options()
+					.equals(this.answers.options());
+	}
+
 	/** Parameters for a link to another page. */
 	public Map<String, String> carried() {
 		Map<String, String> carried = new LinkedHashMap<>(this.answers.given());

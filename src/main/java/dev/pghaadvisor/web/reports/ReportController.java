@@ -13,6 +13,7 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.report.CoverPage;
+import dev.pghaadvisor.report.ReportLinks;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.change.Reevaluation;
@@ -89,10 +90,8 @@ class ReportController {
 						Map.of("answers", answers(report), "inventory", withLayout(report.inventory(), report)))));
 		}
 		model.addAttribute(GivenAnswers.CURRENT, report.view().withSize(answers(report)));
-		String compareWith = GivenAnswers.link("/compare",
-				Map.of("a", GivenAnswers.query(report.view().withSize(report.answers()))));
-		model.addAttribute("compareWith", compareWith);
-		model.addAttribute("compareLink", compareWith + "&b=");
+		model.addAttribute("compareWith", compareWith(report));
+		model.addAttribute("links", links(report, compareWith(report) + "&b="));
 		model.addAttribute("today", this.writer.isOutdated(report.rulesVersion(), report.generatorVersion())
 				? Reevaluation.of(this.writer, this.reports.earlier(report)) : null);
 		return "report";
@@ -105,7 +104,17 @@ class ReportController {
 		model.addAttribute("view", report.view());
 		model.addAttribute("token", token);
 		model.addAttribute(GivenAnswers.CURRENT, report.view().withSize(answers(report)));
+		model.addAttribute("links", links(report, ""));
 		return "details";
+	}
+
+	private static ReportLinks links(StoredReport report, String compare) {
+		return new ReportLinks(true, true, report.view().facts().carried(), "/r/" + report.token() + "/details",
+				compare);
+	}
+
+	private static String compareWith(StoredReport report) {
+		return GivenAnswers.link("/compare", Map.of("a", GivenAnswers.query(report.view().withSize(report.answers()))));
 	}
 
 	@GetMapping("/r/{token}/bundle.zip")

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
@@ -19,10 +20,11 @@ import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.network.EtcdEndpoint;
 import dev.pghaadvisor.questionnaire.InputError;
-import dev.pghaadvisor.report.Depth;
 import dev.pghaadvisor.report.HaproxyAnswer;
-import dev.pghaadvisor.report.ReportView;
+import dev.pghaadvisor.report.Report;
+import dev.pghaadvisor.report.ReportLinks;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.review.FactsCode;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.HostSheet;
@@ -50,6 +52,9 @@ public class AdvicePage {
 	 * sends it, because the form of hosts can hold other values.
 	 */
 	private static final String SHOWN = "shown";
+
+	/** Model attribute for a page whose input isn't in its URL. */
+	private static final String POSTED = "posted";
 
 	private final Advisor advisor;
 
@@ -130,7 +135,8 @@ public class AdvicePage {
 			Model model) {
 		MultiValueMap<String, String> typed = table.fields();
 		Recommendation recommendation = this.advisor.consult(given.onPage(), inventory);
-		fill(given, recommendation, typed, Depth.WHOLE, model);
+		model.addAttribute(POSTED, true);
+		AssumptionForm assumptions = fill(given, recommendation, typed, UnaryOperator.identity(), model);
 		ClusterPlan plan = recommendation.plan();
 		InventoryForm form = InventoryForm.none(errors);
 		if (plan != null) {
@@ -148,10 +154,16 @@ public class AdvicePage {
 		Map<String, String> shown = given.carried();
 		shown.putAll(TypedInventory.fields(inventory));
 		model.addAttribute(SHOWN, shown);
+		Map<String, String> resent = new LinkedHashMap<>(shown);
+		resent.putAll(assumptions.carried());
+		resent.putAll(
+				TypedCoverPage.errors(typed).isEmpty() ? TypedCoverPage.fields(TypedCoverPage.read(typed)) : Map.of());
+		resent.computeIfAbsent("addresses", typed::getFirst);
+		model.addAttribute("resent", resent);
 		model.addAttribute("form", form);
 		model.addAttribute("table", table);
 		model.addAttribute("hostsStep", plan != null && (form.errors() > 0 || table.needsLook()));
-		model.addAttribute("posted", true);
+
 		model.addAttribute("addresses", typed.getFirst("addresses"));
 		return "advice";
 	}
@@ -159,14 +171,15 @@ public class AdvicePage {
 	/**
 	 * Adds the data that all recommendation pages share.
 	 * @param query the query parameters, which can include the user's assumptions
+	 * @param part selects what the page shows of the recommendation
 	 */
 	AssumptionForm fill(GivenAnswers given, Recommendation recommendation, MultiValueMap<String, String> query,
-			Depth depth, Model model) {
+			UnaryOperator<Recommendation> part, Model model) {
 		AssumptionForm assumptions = AssumptionForm.of(recommendation.plan(), query);
 		Map<String, String> carried = new LinkedHashMap<>(given.carried());
 		carried.putAll(assumptions.carried());
 		Recommendation assumed = this.advisor.assuming(recommendation, assumptions.typed());
-		ReportView view = this.writer.view(assumed, depth);
+		Report view = this.writer.sections(part.apply(assumed));
 		model.addAttribute("view", view);
 		// Evaluated on demand, because the wizard doesn't show the suggested changes.
 		Predicate<HaproxyAnswer.Flip> costly = (
@@ -180,12 +193,17 @@ public class AdvicePage {
 		forFiles.putAll(assumptions.carried());
 		model.addAttribute("filesLink", GivenAnswers.link("/advice/files", forFiles));
 		model.addAttribute("zipLink", GivenAnswers.link("/advice/bundle.zip", given.forFiles()));
-		model.addAttribute("smallZip", (depth == Depth.WHOLE) ? SmallZip.of(recommendation) : SmallZip.NONE);
+		Supplier<SmallZip> smallZip = () -> SmallZip.of(recommendation);
+		model.addAttribute("smallZip", smallZip);
 		// Render the config on demand, because only the side panel shows it.
 		Supplier<List<ChangedFiles.Line>> config = () -> ChangedFiles.unchanged(recommendation, given.forFiles());
 		model.addAttribute("config", config);
-		model.addAttribute("compareLink",
-				GivenAnswers.link("/compare", Map.of("a", GivenAnswers.query(given.carried()))) + "&b=");
+		Map<String, String> kept = view.withSize(assumptions.carried());
+		kept.remove(FactsCode.PARAMETER);
+		model.addAttribute("links",
+				new ReportLinks(true, !model.containsAttribute(POSTED), kept,
+						GivenAnswers.link("/advice/details", carried),
+						GivenAnswers.link("/compare", Map.of("a", GivenAnswers.query(given.carried()))) + "&b="));
 		model.addAttribute("editLink", GivenAnswers.wizardLink(carried));
 		model.addAttribute("replaced", given.replaced());
 		model.addAttribute(GivenAnswers.CURRENT, given.carried());

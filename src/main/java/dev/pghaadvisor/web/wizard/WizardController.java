@@ -3,6 +3,7 @@ package dev.pghaadvisor.web.wizard;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
@@ -13,7 +14,6 @@ import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.questionnaire.Section;
-import dev.pghaadvisor.report.Depth;
 import dev.pghaadvisor.report.change.Consequence;
 import dev.pghaadvisor.report.change.FileChange;
 import dev.pghaadvisor.review.FactsCode;
@@ -81,7 +81,7 @@ class WizardController {
 	}
 
 	private String questions(GivenAnswers given, String step, MultiValueMap<String, String> query, Model model) {
-		AssumptionForm assumptions = soFar(given, query, Depth.PREVIEW, model).assumptions();
+		AssumptionForm assumptions = soFar(given, query, Recommendation::withoutAlternatives, model).assumptions();
 		model.addAttribute("sections", this.advisor.questionnaire().sections());
 		model.addAttribute("step", step);
 		model.addAttribute("typedSize", query.getFirst(StatedSize.FIELD));
@@ -105,7 +105,7 @@ class WizardController {
 			HttpServletResponse response) {
 		Questionnaire questionnaire = this.advisor.questionnaire();
 		GivenAnswers given = GivenAnswers.of(questionnaire, AssumptionForm.without(query));
-		SoFar soFar = soFar(given, query, Depth.PANEL, model);
+		SoFar soFar = soFar(given, query, Recommendation::withoutAlternatives, model);
 		Recommendation now = soFar.recommendation();
 		LiveRequest.before(questionnaire, shown)
 			.map((before) -> GivenAnswers.parameters(shown).filter(WizardController::isFresh).isPresent()
@@ -140,7 +140,11 @@ class WizardController {
 	@GetMapping("/advice")
 	String advice(@RequestParam MultiValueMap<String, String> query, Model model, HttpServletResponse response) {
 		GivenAnswers given = GivenAnswers.of(this.advisor.questionnaire(), AssumptionForm.without(query));
-		SoFar soFar = soFar(given, query, Depth.WHOLE, model);
+		if (!given.canonical() && given.replaced().isEmpty() && AssumptionForm.of(null, query).carried().isEmpty()) {
+			// Only assumptions need a plan to find the shortest link.
+			return "redirect:" + GivenAnswers.link("/advice", given.carried());
+		}
+		SoFar soFar = soFar(given, query, UnaryOperator.identity(), model);
 		AssumptionForm assumptions = soFar.assumptions();
 		if (!assumptions.wrong().isEmpty()) {
 			response.setStatus(HttpStatus.BAD_REQUEST.value());
@@ -150,8 +154,29 @@ class WizardController {
 		}
 		model.addAttribute("form", InventoryForm.empty(soFar.recommendation().plan()));
 		model.addAttribute("examples", true);
+		if (given.hasEarlierDefaults()) {
+			Map<String, String> today = all(given, assumptions);
+			today.put(Derive.KEY, Derive.ALL.id());
+			model.addAttribute("todaysDefaults", GivenAnswers.link("/advice", today));
+		}
 		remember(response);
 		return "advice";
+	}
+
+	@GetMapping("/advice/details")
+	String details(@RequestParam MultiValueMap<String, String> query, Model model) {
+		soFar(GivenAnswers.of(this.advisor.questionnaire(), AssumptionForm.without(query)), query,
+				UnaryOperator.identity(), model);
+		return "advice-details";
+	}
+
+	/** The details for typed hosts, which must stay out of links. */
+	@PostMapping(path = "/advice/details", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
+	String detailsWithHosts(@RequestParam MultiValueMap<String, String> typed, Model model,
+			HttpServletResponse response) {
+		adviceAgain(typed, model, response);
+		model.addAttribute("resendTo", "/advice/details");
+		return "advice-details";
 	}
 
 	/**
@@ -183,9 +208,10 @@ class WizardController {
 		return "hosts :: sketch";
 	}
 
-	private SoFar soFar(GivenAnswers given, MultiValueMap<String, String> query, Depth depth, Model model) {
+	private SoFar soFar(GivenAnswers given, MultiValueMap<String, String> query, UnaryOperator<Recommendation> part,
+			Model model) {
 		Recommendation recommendation = consult(given);
-		AssumptionForm assumptions = this.page.fill(given, recommendation, query, depth, model);
+		AssumptionForm assumptions = this.page.fill(given, recommendation, query, part, model);
 		model.addAttribute("summary", recommendation.summary());
 		model.addAttribute("fit", Fit.of(query.getFirst(FactsCode.PARAMETER), recommendation));
 		return new SoFar(recommendation, assumptions);

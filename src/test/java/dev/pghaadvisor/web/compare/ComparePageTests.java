@@ -1,5 +1,7 @@
 package dev.pghaadvisor.web.compare;
 
+import java.io.IOException;
+
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +74,20 @@ class ComparePageTests {
 		assertThat(this.mvc.get().uri("/compare?a={a}&b={b}", "rto=30s", "rpo=zero")).bodyText()
 			.contains("<h1>RTO: 30 seconds, RPO: 60 seconds vs. RTO: 60 seconds, RPO: None</h1>",
 					"<option value=\"rpo=zero\" selected=\"selected\">RTO: 60 seconds, RPO: None</option>");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "derive=all", "derive=all&sites=two", "derive=all&hosts=two", "derive=all&sites=three" })
+	void everyResultHasAValueOnBothSides(String other) throws IOException {
+		String page = this.mvc.get()
+			.uri("/compare?a={a}&b={b}", "hosts=one", other)
+			.exchange()
+			.getResponse()
+			.getContentAsString();
+		assertThat(page.split("</table>")[0]).doesNotContain(">-<")
+			.containsPattern("Data loss if all hosts are lost</th><td[^>]*>everything<")
+			.containsOnlyOnce(
+					other.endsWith("hosts=two") ? "Write outage if the server" : "Write outage if the leader");
 	}
 
 }

@@ -28,7 +28,8 @@ class PlainPagesTests {
 
 	private static final List<String> PAGES = List.of("/", "/advisor", "/advisor?step=sla",
 			"/advisor?step=read-scaling", "/advisor?step=failure-tolerance", "/advisor?step=environment", "/advice",
-			"/advice?criticality=revenue", "/advice?hosts=two", "/rules", "/evidence", "/api", "/compare", "/deleted");
+			"/advice?criticality=revenue", "/advice?hosts=two", "/advice/details", "/rules", "/evidence", "/api",
+			"/compare", "/deleted");
 
 	@Autowired
 	private MockMvcTester mvc;

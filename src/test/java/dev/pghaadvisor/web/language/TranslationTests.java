@@ -163,6 +163,11 @@ class TranslationTests {
 			.questions()
 			.forEach((question) -> question.options()
 				.forEach((option) -> pages.add(advice(Map.of(question.id(), option.id())))));
+		pages.addAll(pages.stream()
+			.filter((page) -> page.startsWith("/advice?"))
+			.map((page) -> page.replace("?", "/details?"))
+			.toList());
+		pages.addAll(List.of("/advice?derive=all", "/compare?a=hosts%3Done&b=derive%3Dall%26sites%3Dtwo"));
 		return pages;
 	}
 

@@ -1,11 +1,15 @@
 package dev.pghaadvisor.web.wizard;
 
+import java.util.List;
+
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.http.MediaType;
+import org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
@@ -115,9 +119,73 @@ class AdvicePageTests {
 
 	@Test
 	void linksToRecordingsKeepTheAnswers() {
-		assertThat(this.mvc.get().uri("/advice?criticality=internal")).bodyText()
+		assertThat(this.mvc.get().uri("/advice/details?criticality=internal")).bodyText()
 			.contains("\"/evidence?criticality=internal#")
 			.doesNotContain("\"/evidence#");
+	}
+
+	@Test
+	void linksToItsDetailsInsteadOfSendingThem() {
+		MvcTestResult page = this.mvc.get().uri("/advice?derive=all").exchange();
+		assertThat(page.getResponse().getContentAsByteArray().length).isLessThan(85_000);
+		MvcTestResult details = this.mvc.get().uri("/advice/details?derive=all").exchange();
+		for (String anchor : List.of("failures", "sizes", "ports", "settings", "answers")) {
+			assertThat(page).bodyText().contains("id=\"" + anchor + "\"", "/advice/details?derive=all#" + anchor);
+			assertThat(details).bodyText().contains("id=\"" + anchor + "\"");
+		}
+	}
+
+	@Test
+	void typedHostsReachTheDetailsAndReturnByPost() {
+		assertThat(withHosts("/advice")).bodyText()
+			.contains("formaction=\"/advice/details#settings\"")
+			.doesNotContain("href=\"/advice/details");
+		assertThat(withHosts("/advice/details")).hasStatusOk()
+			.bodyText()
+			.contains("<td>10.8.0.12</td>", "value=\"10.8.0.12\"", "name=\"addresses\" value=\"example\"",
+					"name=\"assume-crash\" value=\"5\"")
+			.doesNotContainPattern("(href|action)=\"[^\"]*10[.]8[.]");
+	}
+
+	private MvcTestResult withHosts(String path) {
+		var request = this.mvc.post()
+			.uri(path)
+			.contentType(MediaType.APPLICATION_FORM_URLENCODED)
+			.with(SecurityMockMvcRequestPostProcessors.csrf());
+		for (int host = 0; host < 3; host++) {
+			request.param("hosts[" + host + "].name", "db" + host)
+				.param("hosts[" + host + "].address", "10.8.0.1" + host);
+		}
+		return request.param("vip", "10.8.0.100/24")
+			.param("addresses", "example")
+			.param("assume-crash", "5")
+			.exchange();
+	}
+
+	@Test
+	void aRecordingStandsBesideItsForecast() {
+		assertThat(this.mvc.get().uri("/advice?derive=all")).bodyText()
+			.containsPattern("A planned switchover</th>\\s*(<td>\\d+ s</td>\\s*){2}<td>\\d+[.]\\d");
+		assertThat(this.mvc.get().uri("/advice/details?derive=all")).bodyText()
+			.doesNotContainPattern("(?i)pgBackRest [^<]*</li>(<li>[^<]*</li>)*<li>These runs had no pooler, backups");
+	}
+
+	@Test
+	void typedAssumptionsReachTheRisksAndTheRemedies() {
+		assertThat(this.mvc.get()
+			.uri("/advice?derive=all&availability=99.99&assume-two-hosts-minutes=30&assume-disk-full-minutes=30"))
+			.bodyText()
+			.contains("Meets 6 of 6")
+			.doesNotContain("Missed");
+		assertThat(this.mvc.get().uri("/advice?derive=all&assume-disk-full=2")).bodyText()
+			.containsPattern("To meet it, answer:</span>\\s*<a href=\"[^\"]*assume-disk-full=2\"");
+	}
+
+	@Test
+	void labelsTheDefaultsOfEarlierReleases() {
+		assertThat(this.mvc.get().uri("/advice")).bodyText()
+			.containsPattern("id=\"earlier-defaults\".*href=\"/advice[?]derive=all\"");
+		assertThat(this.mvc.get().uri("/advice?derive=all")).bodyText().doesNotContain("earlier-defaults");
 	}
 
 }

@@ -1,0 +1,36 @@
+package dev.pghaadvisor.report;
+
+import dev.pghaadvisor.forecast.Assessment;
+import dev.pghaadvisor.forecast.ServerLoss;
+import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.text.Messages;
+
+/**
+ * States a fact for a cluster whose own report has no tile for it, so that a comparison
+ * has no gap.
+ */
+public final class AbsentTiles {
+
+	private AbsentTiles() {
+	}
+
+	/**
+	 * @throws IllegalArgumentException if every cluster has that tile */
+	public static String value(String id, Assessment cluster) {
+		boolean standby = OtherSite.of(cluster.plan()).isPresent()
+				&& !cluster.plan().advice().answers().is("sites", "one");
+		boolean spread = cluster.survival().spansSites();
+		return switch (id) {
+			case "total-loss" -> OneServer.words(cluster.totalLoss());
+			case "restore" ->
+				Messages.text((cluster.totalLoss() == ServerLoss.EVERYTHING) ? "tile.no-restore" : "tile.own-restore");
+			case "site-outage" -> (spread && cluster.survival().fatalSites().isEmpty())
+					? Messages.text("tile.site.automatic") : standby ? "until you promote" : "until it is back";
+			case "site-loss" ->
+				(spread && cluster.survival().fatalSites().isEmpty()) ? cluster.loss().words() : (spread || standby)
+						? OneServer.words(ServerLoss.LATEST_COMMITS) : Messages.text("tile.site.everything");
+			default -> throw new IllegalArgumentException("Every cluster has the tile " + id);
+		};
+	}
+
+}

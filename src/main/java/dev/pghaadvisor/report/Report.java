@@ -1,0 +1,158 @@
+package dev.pghaadvisor.report;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.report.ReportView.Change;
+import dev.pghaadvisor.report.ReportView.Chosen;
+import dev.pghaadvisor.report.ReportView.Contrast;
+import dev.pghaadvisor.report.ReportView.Facts;
+import dev.pghaadvisor.report.ReportView.GivenAnswer;
+import dev.pghaadvisor.report.ReportView.Machine;
+import dev.pghaadvisor.report.ReportView.Notice;
+import dev.pghaadvisor.report.ReportView.Port;
+import dev.pghaadvisor.report.ReportView.Reason;
+import dev.pghaadvisor.report.ReportView.Side;
+import dev.pghaadvisor.report.ReportView.Size;
+import dev.pghaadvisor.report.ReportView.Tile;
+import dev.pghaadvisor.text.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sections that a page can ask for. {@link ReportView} describes them, and holds them
+ * all for the store.
+ */
+public interface Report {
+
+	@Nullable String design();
+
+	String headline();
+
+	String summary();
+
+	String why();
+
+	String margin();
+
+	String advised();
+
+	List<Tile> tiles();
+
+	String cluster();
+
+	List<GivenAnswer> answers();
+
+	List<Reason> reasons();
+
+	List<Change> changes();
+
+	List<Notice> warnings();
+
+	List<Notice> blockers();
+
+	List<Side> sides();
+
+	/** The first of the sides, or none if the advice is blocked. */
+	List<Side> ownSide();
+
+	/** The titles above the comparison, starting with the own design. */
+	List<String> designs();
+
+	List<Size> sizes();
+
+	String rebuild();
+
+	List<Machine> machines();
+
+	List<Port> ports();
+
+	List<Chosen> settings();
+
+	@Nullable Budget availability();
+
+	String rulesVersion();
+
+	String generatorVersion();
+
+	Alternatives alternatives();
+
+	List<Contrast> comparison();
+
+	Facts facts();
+
+	Decision decision();
+
+	@Nullable ClusterChange clusterChange();
+
+	/** Returns whether the cluster has one member, so that nothing fails over. */
+	boolean single();
+
+	/** A rule's sentence as this report says it. */
+	default Message said(Message sentence) {
+		return sentence;
+	}
+
+	/** Returns whether the report's own page also has the details. */
+	default boolean inOnePiece() {
+		return false;
+	}
+
+	/**
+	 * Returns the cluster's name. The result is empty if the cluster still has the
+	 * example name.
+	 */
+	default String name() {
+		return cluster().equals(Inventory.EXAMPLE_NAME.value()) ? "" : cluster();
+	}
+
+	/** Label for the report's design and size. */
+	default String chosen() {
+		return advised().isEmpty() ? "Recommended" : "Yours";
+	}
+
+	/**
+	 * Counts the answers from one source: given, default, derived, changed or assumed.
+	 */
+	default long answersFrom(String source) {
+		return answers().stream().filter((answer) -> answer.source().equals(source)).count();
+	}
+
+	default List<GivenAnswer> answered(String source) {
+		return answers().stream().filter((answer) -> answer.source().equals(source)).toList();
+	}
+
+	/** Adds the stated size of the database to a link's parameters. */
+	default Map<String, String> withSize(Map<String, String> parameters) {
+		Map<String, String> all = new LinkedHashMap<>(parameters);
+		all.putAll(facts().carried());
+		return all;
+	}
+
+	/** Describes the report for a link preview, without names or addresses. */
+	default String preview() {
+		HaproxyAnswer haproxy = decision().haproxy();
+		return ((haproxy != null && !facts().suggested()) ? haproxy.title() + ". " : "") + headline() + "."
+				+ (decision().requirements().isEmpty() ? "" : " " + decision().score() + ".")
+				+ tiles().stream()
+					.map((tile) -> " " + tile.about() + ": " + tile.value() + ".")
+					.collect(Collectors.joining());
+	}
+
+	/** The headline, with its key if it has one. */
+	default Message title() {
+		return (clusterChange() != null) ? clusterChange().headline() : Message.plain(headline());
+	}
+
+	default Brief brief() {
+		return new Brief(this);
+	}
+
+	/** Returns a chart that compares both designs for every failure. */
+	default FailureChart failures() {
+		return FailureChart.of(sides());
+	}
+
+}

@@ -230,7 +230,7 @@ class ElectionTests(StatusTest):
         del self.seen["pg2"], self.seen["pg3"]
         self.seen["pg1"] |= {"etcd": None, "late": ["etcd"]}
         for self.server["writable"] in (True, False):
-            self.says("^(?!.*Commits hang).*Bring back pg2 or pg3,")
+            self.says("^(?!.*edit-config).*Bring back pg2 or pg3,")
 
     def test_a_timeout_is_no_stopped_service(self):
         for late in (["etcd"], ["postgresql"], ["member"], ["keys"], ["etcd", "postgresql", "cluster", "stopped"]):

@@ -177,7 +177,7 @@ class Plan:
             if host.loses("pgbackrest"):
                 lines.append(
                     f"The backups stay on {host.name}, so you can no longer restore to an earlier time. "
-                    'To keep them, first read "Move the backups" in OPERATIONS.md.'
+                    "To keep them, first copy /var/lib/pgbackrest to the new host, as OPERATIONS.md describes."
                 )
             if host.loses("haproxy") and (host.saw("vip") or not self.new["vip"]):
                 lines.append(f"Connections through HAProxy on {host.name} are closed.")

@@ -108,7 +108,7 @@ class Status:
             yield Row("Leader", f"{self.leader}, but {stale} also accepts writes, without the leader lock", True)
             yield Row("What helps", f"Stop the stale leader now. On {stale}, run:")
             yield Row("", "systemctl stop --no-block patroni; systemctl kill -s KILL patroni")
-            yield Row("", 'Before you start it again, read "Two hosts accept writes" in TROUBLESHOOTING.md.')
+            yield Row("", "Starting Patroni there again discards the writes that only this host has.")
         elif len(self.writers) > 1:
             yield Row("Leader", f"{' and '.join(self.writers)} accept writes. See TROUBLESHOOTING.md at once.", True)
         elif self.is_undecided():
@@ -161,9 +161,13 @@ class Status:
             if self.strict and self.works and self.lags.keys() <= self.catching_up:
                 names = " or ".join(sorted(self.catching_up))
                 until = f"{names} has caught up" if names else "a replica streams"
+                yield Row("Commits", f"wait until {until}", True)
                 # Patroni's settings can't be changed without etcd.
-                step = self.etcd_remedy() if self.lacks_majority() else 'See "Commits hang" in TROUBLESHOOTING.md.'
-                yield Row("Commits", f"wait until {until}. {step}", True)
+                if self.lacks_majority():
+                    yield Row("What helps", self.etcd_remedy())
+                else:
+                    yield Row("What helps", "Only if you accept a single copy of new commits, run on a database host:")
+                    yield Row("", f"hactl edit-config --force -s synchronous_mode=false {SAFE_LIMITS}")
 
     def straggler(self) -> str:
         """Returns the replica that the next leader's commits would wait for, if it is well behind that leader."""

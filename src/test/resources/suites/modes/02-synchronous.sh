@@ -1,2 +1,2 @@
-use synchronous 'rpo: zero'
+use synchronous
 all_cases

@@ -1,2 +1,2 @@
-use strict 'rpo: seconds, replication: strict'
+use strict
 all_cases

@@ -1,3 +1,4 @@
+use strict
 # Each remedy is run in the state that prints it.
 first=$(leader)
 on "$first" 'systemctl kill --kill-whom=main -s STOP patroni'
@@ -29,5 +30,5 @@ read -r one two < <(others "$first" | xargs)
 lab power-off "$one" "$two"
 sleep 25
 says "What helps +Bring back $one or $two" status
-not grep 'Commits hang' ~/status
+not grep edit-config ~/status
 bring_back "$one" "$two"

@@ -1,3 +1,4 @@
+use strict
 # outdate: the leader removes WAL that the absent replica needs.
 outdate() {
 	within 60 not says "$away" superuser "$first" 'SELECT application_name FROM pg_stat_replication'

@@ -1,3 +1,4 @@
+use strict
 # restore TARGET NAME: a restore to a time undoes the writer's commits, so only its outage counts.
 restore() {
 	since=$(date +%s)

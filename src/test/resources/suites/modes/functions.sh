@@ -5,9 +5,18 @@ export WRITER_PAUSE=0.2
 mode=$(cat ~/mode 2>/dev/null || echo asynchronous)
 is_strict() { [ "$mode" = strict ]; }
 whole() { writes && candidate && { ! is_strict || says 'primary_start_timeout": 0' rest pg1 config; }; }
-use() { next "$1" "answers: {$2}"; play site.yml; mode=$1; echo "$1" >~/mode; }
 shows() { ! is_strict || says "$1" status; }
 kill_postmaster() { on "$1" 'kill -KILL $(head -n 1 /var/lib/postgresql/*/*/postmaster.pid)'; }
+
+use() {
+	local -A answers=([asynchronous]='rpo: seconds, replication: by-need' [synchronous]='rpo: zero' [strict]='rpo: seconds, replication: strict')
+	[ "$mode" != "$1" ] || return 0
+	within 400 whole
+	next "$1-$RANDOM" "answers: {${answers[$1]}}"
+	play site.yml
+	mode=$1
+	echo "$1" >~/mode
+}
 
 # Each case harms the replica that matters most: the synchronous standby, or else the best candidate.
 choose() {
@@ -106,7 +115,7 @@ no_replicas() {
 	fail block_replication
 	local unaided=$alone
 	if [ $alone = no ]; then
-		shows 'Commits +wait until a replica streams. See .*Commits hang'
+		shows "$(grep -o 'hactl.*synchronous_mode=false.*' TROUBLESHOOTING.md)"
 		on "$first" "$(grep 'synchronous_mode=false' TROUBLESHOOTING.md)"
 		within 30 writes
 	fi
@@ -126,7 +135,11 @@ no_replicas() {
 		start_load
 	fi
 	sleep 20
-	# Strict mode can't commit before the replicas are back.
+	lose_the_only_copy
+}
+
+# Strict mode can't commit before the replicas are back.
+lose_the_only_copy() {
 	fail lab power-off "$first"
 	unblock_replication
 	lab power-on "$first"

@@ -75,7 +75,7 @@ final class DatedMeasurements {
 	DesignForecast designForecast(Assessment cluster, @Nullable Balancer balancer) {
 		ClusterFacts facts = cluster.facts();
 		Shape shape = facts.shape();
-		List<Forecast> forecasts = Forecasts.of(facts);
+		List<Forecast> forecasts = Forecasts.of(cluster);
 		if (!facts.isAsGenerated()) {
 			// Other timers affect outage times, and no recording covers them.
 			return new DesignForecast(cluster, forecasts, List.of());

@@ -141,7 +141,11 @@ final class BundleCommand implements Runnable {
 			.filter((one) -> !one.met())
 			.forEach((one) -> command.getErr()
 				.printf("%s is %s: %s%s%n", one.question(), one.missed() ? "missed" : "not covered", one.reason(),
-	advised.recommendation().explanation().remedy(one).map((remedy) -> " " + remedy.inYaml()).orElse("")));
+						advised.recommendation()
+							.explanation()
+							.remedy(one)
+							.map((remedy) -> " " + remedy.inYaml())
+							.orElse("")));
 
 	}
 

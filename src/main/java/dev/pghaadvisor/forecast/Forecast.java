@@ -48,7 +48,8 @@ public record Forecast(Scenario scenario, Design design, double best, double exp
 
 	Forecast noting(String more) {
 		return new Forecast(this.scenario, this.design, this.best, this.expected, this.worst, this.unbounded,
-				this.clientSees, this.lanes, this.how + " " + more, this.evidence, this.recording, this.runs, this.earlierFiles);
+				this.clientSees, this.lanes, this.how + " " + more, this.evidence, this.recording, this.runs,
+				this.earlierFiles);
 	}
 
 }

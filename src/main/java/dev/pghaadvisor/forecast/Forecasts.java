@@ -53,11 +53,17 @@ public final class Forecasts {
 	 * {@link Scenario}.
 	 */
 	public static List<Forecast> of(ClusterPlan plan) {
-		return of(ClusterFacts.of(plan)).stream().map((forecast) -> withBackups(plan, forecast)).toList();
+		return of(Assessment.of(plan));
+	}
+
+	public static List<Forecast> of(Assessment cluster) {
+		List<Forecast> forecasts = of(cluster.facts());
+		return !cluster.shape().backupsOnWitness() ? forecasts
+				: forecasts.stream().map((forecast) -> withBackups(cluster.plan(), forecast)).toList();
 	}
 
 	private static Forecast withBackups(ClusterPlan plan, Forecast forecast) {
-		if (forecast.scenario() != Scenario.WITNESS_POWEROFF || !plan.shape().backupsOnWitness()) {
+		if (forecast.scenario() != Scenario.WITNESS_POWEROFF) {
 			return forecast;
 		}
 		long minutes = Restore.queue(plan) / plan.advice().answers().get(WriteLoad.CHOICE).peak() / 60;

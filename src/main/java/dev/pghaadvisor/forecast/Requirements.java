@@ -118,7 +118,8 @@ public final class Requirements {
 			add("rto", Status.NOT_COVERED, "manual");
 		}
 		else {
-			metInSite("rto", this.plan.synchronous().strict() ? "current-replicas" : "within-lag", bound.seconds(), this.plan.maximumLagOnFailover() >> 20);
+			metInSite("rto", this.plan.synchronous().strict() ? "current-replicas" : "within-lag", bound.seconds(),
+					this.plan.maximumLagOnFailover() >> 20);
 		}
 	}
 

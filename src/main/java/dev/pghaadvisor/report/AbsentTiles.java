@@ -15,7 +15,8 @@ public final class AbsentTiles {
 	}
 
 	/**
-	 * @throws IllegalArgumentException if every cluster has that tile */
+	 * @throws IllegalArgumentException if every cluster has that tile
+	 */
 	public static String value(String id, Assessment cluster) {
 		boolean standby = OtherSite.of(cluster.plan()).isPresent()
 				&& !cluster.plan().advice().answers().is("sites", "one");

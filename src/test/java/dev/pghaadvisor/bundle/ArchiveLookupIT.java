@@ -20,11 +20,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Runs the default cluster's restore_command, with stand-ins for pgBackRest and the other members. */
+/**
+ * Runs the default cluster's restore_command, with stand-ins for pgBackRest and the other
+ * members.
+ */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "The hosts' scripts need GNU find and timeout")
 class ArchiveLookupIT {
 
-	private static final Bundle BUNDLE = Components.bundle(Reviews.ADVISOR.consult(Map.of("derive", "all"), Map.of()).plan(), Map.of());
+	private static final Bundle BUNDLE = Components
+		.bundle(Reviews.ADVISOR.consult(Map.of("derive", "all"), Map.of()).plan(), Map.of());
 
 	@TempDir
 	private Path folder;
@@ -32,8 +36,11 @@ class ArchiveLookupIT {
 	@BeforeEach
 	void install() throws IOException {
 		for (String path : List.of(Backups.WAL, Backups.MAY_FETCH)) {
-			program(Path.of(path).getFileName().toString(), BUNDLE.file("hosts/pg1" + path).text()
-				.replace(Backups.STATE, ".").replace("/usr/local/sbin/", "./"));
+			program(Path.of(path).getFileName().toString(),
+					BUNDLE.file("hosts/pg1" + path)
+						.text()
+						.replace(Backups.STATE, ".")
+						.replace("/usr/local/sbin/", "./"));
 		}
 		program("pgbackrest", "#!/bin/sh\ncase $3 in *FF) exit 1 ;; esac");
 		// The other replica has replayed segment 1/05 of timeline 10, and one byte more.
@@ -46,8 +53,10 @@ class ArchiveLookupIT {
 
 	@Test
 	void aRunningReplicaStaysBehindTheOtherOne() {
-		assertThat(List.of("0000000A0000000100000005", "0000000A0000000100000006", "000000090000000100000004", "0000000B.history"))
-			.map(this::fetches).containsExactly(true, false, false, true);
+		assertThat(List.of("0000000A0000000100000005", "0000000A0000000100000006", "000000090000000100000004",
+				"0000000B.history"))
+			.map(this::fetches)
+			.containsExactly(true, false, false, true);
 	}
 
 	@Test
@@ -56,19 +65,24 @@ class ArchiveLookupIT {
 		assertThat(fetches("0000000A00000001000000FD")).isTrue();
 		Files.writeString(this.folder.resolve("postmaster.pid"), "7\nready   \n");
 		assertThat(List.of("0000000A00000001000000FE", "0000000A00000001000000FF", "0000000A0000000200000000"))
-			.map(this::fetches).containsExactly(true, false, false);
+			.map(this::fetches)
+			.containsExactly(true, false, false);
 	}
 
 	@Test
 	void aReplicaThatWaitsForAMinuteReadsOn() throws IOException {
 		String wanted = "0000000A0000000100000010";
 		assertThat(List.of(wanted, wanted)).noneMatch(this::fetches);
-		Files.setLastModifiedTime(this.folder.resolve("asked/" + wanted), FileTime.from(Instant.now().minusSeconds(61)));
+		Files.setLastModifiedTime(this.folder.resolve("asked/" + wanted),
+				FileTime.from(Instant.now().minusSeconds(61)));
 		assertThat(List.of(wanted, "0000000A0000000100000011")).allMatch(this::fetches);
 	}
 
 	private boolean fetches(String name) {
-		return !Command.of("sh", "-c", "cd \"$0\" && PATH=.:$PATH pg-ha-pgbackrest get \"$1\" file", this.folder.toString(), name).run().failed();
+		return !Command
+			.of("sh", "-c", "cd \"$0\" && PATH=.:$PATH pg-ha-pgbackrest get \"$1\" file", this.folder.toString(), name)
+			.run()
+			.failed();
 	}
 
 	private void program(String name, String text) throws IOException {

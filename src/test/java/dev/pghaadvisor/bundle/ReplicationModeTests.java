@@ -80,7 +80,9 @@ class ReplicationModeTests {
 	@Test
 	void strictModeWithOneReplicaRestartsInPlace() {
 		assertThat(Reviews.ADVISOR.consult(Map.of("replication", "strict", "hosts", "two-and-witness"), Map.of())
-			.plan().patroni().primaryStartTimeout()).isEqualTo(60);
+			.plan()
+			.patroni()
+			.primaryStartTimeout()).isEqualTo(60);
 	}
 
 	@ParameterizedTest
@@ -88,15 +90,17 @@ class ReplicationModeTests {
 	void forecastsAllowForWhatTheModeWaitsFor(String replication, String condition, String restore) {
 		Recommendation advice = Reviews.ADVISOR.consult(Map.of("derive", "all", "replication", replication), Map.of());
 		assertThat(advice.requirements()).filteredOn((one) -> one.question().equals("rto"))
-			.singleElement().satisfies((one) -> assertThat(one.reason().english()).contains(condition));
+			.singleElement()
+			.satisfies((one) -> assertThat(one.reason().english()).contains(condition));
 		assertThat(Restore.of(advice.plan()).time()).isEqualTo(restore);
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "witness, 1", "s3, 0" })
-	void losingAWitnessStopsOnlyTheBackupsThatItKeeps(String backups, int rows) {
-		assertThat(Reviews.ADVISOR.consult(Map.of("derive", "all", "hosts", "two-and-witness", "backups", backups), Map.of()).forecasts())
-			.filteredOn((one) -> one.how().contains("queues WAL for 42 min")).hasSize(rows);
+	@CsvSource({ "witness, 2", "s3, 0" })
+	void losingAWitnessStopsOnlyTheBackupsThatItKeeps(String backups, int designs) {
+		assertThat(Reviews.ADVISOR
+			.consult(Map.of("derive", "all", "hosts", "two-and-witness", "backups", backups), Map.of())
+			.forecasts()).filteredOn((one) -> one.how().contains("queues WAL for 42 min")).hasSize(designs);
 	}
 
 	private static String loss(String config) {

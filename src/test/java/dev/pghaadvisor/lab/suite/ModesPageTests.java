@@ -38,9 +38,14 @@ class ModesPageTests {
 
 	ModesPageTests() throws IOException {
 		Map<String, Run.Step> latest = new LinkedHashMap<>();
-		Run.recorded().stream().filter((run) -> run.suite().equals("modes"))
-			.flatMap((run) -> run.steps().stream()).forEach((step) -> latest.put(step.name(), step));
-		this.outcomes = latest.values().stream().flatMap((step) -> step.figures().stream())
+		Run.recorded()
+			.stream()
+			.filter((run) -> run.suite().equals("modes"))
+			.flatMap((run) -> run.steps().stream())
+			.forEach((step) -> latest.put(step.name(), step));
+		this.outcomes = latest.values()
+			.stream()
+			.flatMap((step) -> step.figures().stream())
 			.flatMap((figure) -> FIGURE.matcher(figure).results())
 			.map((found) -> new Outcome(found.group(1), found.group(2),
 					(found.group(3) != null) ? Double.parseDouble(found.group(3)) : Double.POSITIVE_INFINITY,
@@ -50,7 +55,8 @@ class ModesPageTests {
 
 	@Test
 	void theManualShowsEveryRun() throws IOException {
-		StringBuilder table = new StringBuilder("| outage and lost commits | asynchronous | synchronous | strict quorum |\n|---|---|---|---|\n");
+		StringBuilder table = new StringBuilder(
+				"| outage and lost commits | asynchronous | synchronous | strict quorum |\n|---|---|---|---|\n");
 		ROWS.forEach((row) -> table.append(line(row.getValue(), (mode) -> cell(runs(mode, row.getKey())))));
 		table.append(line("**Cases within both limits in every run**", (mode) -> met(mode) + " of 6"));
 		PublishedTable.compare(Path.of("docs/forecast.md"), table.toString());
@@ -65,13 +71,17 @@ class ModesPageTests {
 	}
 
 	private long met(String mode) {
-		return ROWS.stream().map((row) -> row.getKey().split(",")[0]).distinct()
-			.filter((failure) -> runs(mode, failure).stream().allMatch(Outcome::meetsTheLimits)).count();
+		return ROWS.stream()
+			.map((row) -> row.getKey().split(",")[0])
+			.distinct()
+			.filter((failure) -> runs(mode, failure).stream().allMatch(Outcome::meetsTheLimits))
+			.count();
 	}
 
 	private List<Outcome> runs(String mode, String failure) {
 		List<Outcome> runs = this.outcomes.stream()
-			.filter((one) -> one.mode().equals(mode) && one.failure().startsWith(failure)).toList();
+			.filter((one) -> one.mode().equals(mode) && one.failure().startsWith(failure))
+			.toList();
 		assertThat(runs).as("runs of %s, %s", mode, failure).isNotEmpty();
 		return runs;
 	}

@@ -66,6 +66,7 @@ if [ ! -d "$claim" ]; then
 		/usr/local/lib/pg-ha/pg_ha/system.py \
 		/usr/local/lib/pg-ha/pg_ha/patroni.py \
 		/usr/local/lib/pg-ha/pg_ha/sites.py \
+		/usr/local/lib/pg-ha/pg_ha/strict.py \
 		/usr/local/lib/pg-ha/pg_ha/logins.py \
 		/usr/local/lib/pg-ha/pg_ha/scram.py \
 		/usr/local/lib/pg-ha/pg_ha/divergence.py \

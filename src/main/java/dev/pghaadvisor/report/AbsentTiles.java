@@ -15,20 +15,21 @@ public final class AbsentTiles {
 	}
 
 	/**
-	 * @throws IllegalArgumentException if every cluster has that tile */
+	 * @throws IllegalArgumentException if every cluster has that tile
+	 */
 	public static String value(String id, Assessment cluster) {
 		boolean standby = OtherSite.of(cluster.plan()).isPresent()
 				&& !cluster.plan().advice().answers().is("sites", "one");
 		boolean spread = cluster.survival().spansSites();
+		boolean survives = spread && cluster.survival().fatalSites().isEmpty();
 		return switch (id) {
 			case "total-loss" -> OneServer.words(cluster.totalLoss());
 			case "restore" ->
 				Messages.text((cluster.totalLoss() == ServerLoss.EVERYTHING) ? "tile.no-restore" : "tile.own-restore");
-			case "site-outage" -> (spread && cluster.survival().fatalSites().isEmpty())
-					? Messages.text("tile.site.automatic") : standby ? "until you promote" : "until it is back";
-			case "site-loss" ->
-				(spread && cluster.survival().fatalSites().isEmpty()) ? cluster.loss().words() : (spread || standby)
-						? OneServer.words(ServerLoss.LATEST_COMMITS) : Messages.text("tile.site.everything");
+			case "site-outage" ->
+				survives ? Messages.text("tile.site.automatic") : standby ? "until you promote" : "until it is back";
+			case "site-loss" -> survives ? cluster.loss().words() : (spread || standby)
+					? OneServer.words(ServerLoss.LATEST_COMMITS) : Messages.text("tile.site.everything");
 			default -> throw new IllegalArgumentException("Every cluster has the tile " + id);
 		};
 	}

@@ -26,6 +26,11 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 
 	private static final int STEP = 10;
 
+	/**
+	 * Queries can delay a promotion for hours. The axis only grows by this many seconds.
+	 */
+	private static final int LONGEST_DELAY = 40;
+
 	/** Outages of up to this many seconds are considered unnoticeable. */
 	private static final double UNNOTICED = 0.5;
 
@@ -47,7 +52,8 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 		double longest = sides.stream()
 			.flatMap((side) -> side.forecasts().stream())
 			.filter((outage) -> !outage.unbounded())
-			.flatMapToDouble((outage) -> DoubleStream.concat(DoubleStream.of(outage.figures().boundSeconds()),
+			.flatMapToDouble((outage) -> DoubleStream.concat(
+					DoubleStream.of(Math.min(outage.figures().boundSeconds(), outage.worst() + LONGEST_DELAY)),
 					outage.runs().stream().mapToDouble(Outage.Run::seconds)))
 			.max()
 			.orElse(0);

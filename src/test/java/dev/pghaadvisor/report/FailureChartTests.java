@@ -22,6 +22,14 @@ class FailureChartTests {
 	}
 
 	@Test
+	void aLongDelayByQueriesDoesNotSqueezeTheChart() {
+		FailureChart chart = failures(new Outage(POWEROFF, "", 10, 20, 40, false, "", "", "", "", List.of(), List.of(),
+				new OutageFigures(3648, "20 s", "3648 s", "10 to 3648 s", "")));
+		assertThat(chart.ticks()).hasSize(5);
+		assertThat(chart.rows().get(0).bands().get(0).most()).isEqualTo("3648 s");
+	}
+
+	@Test
 	void manualRepairsHaveNoEndTimeAndNoRuns() {
 		FailureChart.Band band = failures(outage("disk_full", 1, 2, 3, true)).rows().get(0).bands().get(0);
 		assertThat(band.most()).isEqualTo("until fixed");

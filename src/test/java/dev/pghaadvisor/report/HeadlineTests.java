@@ -184,7 +184,7 @@ class HeadlineTests {
 					"To operate");
 		assertThat(view.comparison()).allSatisfy((row) -> assertThat(row.cells()).hasSize(2));
 		assertThat(view.sides()).allSatisfy((side) -> assertThat(side.doesNotSurvive())
-			.anyMatch((failure) -> failure.startsWith("Two hosts failing together")));
+			.anyMatch((failure) -> failure.equals("Two database hosts failing together")));
 	}
 
 	@Test

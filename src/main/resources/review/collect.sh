@@ -15,7 +15,7 @@ words='if then else elif fi case esac in for while do done function return exit 
 pipefail echo printf sleep timeout sudo sh bash env hostname curl wget grep egrep jq awk sed cut head tail tr wc python python3
 pg_isready psql select SELECT pg_is_in_recovery patronictl pgrep pidof pkill kill killall ps nc systemctl service is-active status stop
 haproxy pgbouncer keepalived patroni postgres postmaster localhost GET HEAD OPTIONS OK %{http_code} http_code role .role state .state
-running master primary leader replica standby_leader script misc_path t f alive answers leads pools together'
+running master primary leader replica standby_leader script misc_path t f alive answers leads pools together logger ip address show to member -4'
 
 # Each format that the review reads has one of these lines. Secrets in other formats can't be recognised.
 formats='^#! ?/|^(scope|restapi|bootstrap|postgresql|etcd3?|ttl|loop_wait|services|data-dir|(listen|advertise)-[a-z]+-urls|initial-cluster|trigger-key|nodename):
@@ -49,7 +49,7 @@ mask() {
 		return open
 	}
 	function read(text) {
-		return text ~ /^ETCD_([A-Z_]*(NAME|DIR|URLS|FILE|CLUSTER|STATE|INTERVAL|TIMEOUT|TLS|CERT_AUTH|COUNT|BYTES|VOTE|SRV|LEVEL|CHECK)|(AUTO|ENABLE|MAX|LOG)[A-Z2_]+|DEBUG|PROXY|METRICS)[=:]/ ||
+		return text ~ /^ETCD_([A-Z_]*(NAME|DIR|URLS|FILE|CLUSTER|STATE|INTERVAL|TIMEOUT|TLS|CERT_AUTH|COUNT|BYTES|VOTE|SRV|LEVEL|CHECK|ADVANCE|FALLBACK)|(AUTO|ENABLE|MAX|LOG)[A-Z2_]+|DEBUG|PROXY|METRICS)[=:]/ ||
 			text ~ /^(PATRONI|ETCD3?)_[A-Z3_]*(NAME|NAMESPACE|SCOPE|LISTEN|ADDR|ADDRS|ADDRESS|DIR|HOSTS?|PORT|URL|PROXY|PROXIES|PROTOCOL|CERT|FILE|CLIENT|ALLOWLIST|MEMBERS|GROUP)[=:]/ ||
 			text ~ /^(VIP_[A-Z_]*(IP|MASK|FACE|KEY|VALUE|HOST|TYPE|ENDPOINTS?|INTERVAL)|DAEMON_ARGS|SCOPE|[A-Z_]*AUTH_TYPE)[=:]/ ||
 			text ~ /^[A-Z0-9_]+=(https?:\/\/[^ \/]+:[0-9]|"?[0-9]+[.][0-9.]+"?\r?$)/
@@ -59,7 +59,7 @@ mask() {
 	function known(part,  scheme, path, n, address) {
 		if (part ~ /^\/(usr\/)?(local\/)?s?bin\/[a-z0-9_]+$/) sub(/.*\//, "", part)
 		sub(/[.]service$/, "", part)
-		if (index(words, " " part " ") || variable(part)) return 1
+		if (index(words, " " part " ") || variable(part) || part ~ /^([0-9]+[.][0-9]+[.][0-9]+[.][0-9]+|0[.][0-9][0-9]|8008|-[eux]+o|-X)$/) return 1
 		if (part ~ /^([][{}!:*~$.,\\]|\[\[|\]\]|[.][*]|[0-9]?[0-9]?[0-9]([.][0-9]|s|[kMG]B)?|https?:\/\/[$]?)?$/) return 1
 		if (part ~ /^(-[a-zA-Z0]|-[fsSLkqoIOwmeuEicrx]+|-(eq|ne|[gl][te])|--[a-z-]+|\/(dev|etc|run|var\/run)\/[a-z0-9_.\/-]+)$/) return 1
 		# Of a URL, only a host with a port and the paths of Patroni and HAProxy are known.
@@ -75,6 +75,8 @@ mask() {
 	# Any word of a shell command can be a secret, so only the known ones stay.
 	function commands(line,  out, all, n, i, word, start, parts, j, ok, previous, end) {
 		end = sub(/\r$/, "", line) ? "\r" : ""
+		# The generated check of PgBouncer has no place for a secret.
+		if (line ~ /^pools[)] exec \/usr\/bin\/timeout 2 \/bin\/bash -c .exec 3<>\/dev\/tcp\/127.0.0.1\/6432 && printf "(\\[0-7]+)+" >&3 && read -rn1 <&3. 2>\/dev\/null ;;$/) return line end
 		match(line, /^[ \t]*/); out = substr(line, 1, RLENGTH); n = split(line, all, " ")
 		for (i = 1; i <= n && all[i] !~ /^#/; i++) {
 			word = all[i]; start = ""
@@ -97,7 +99,7 @@ mask() {
 	quote != "" { hidden++; quote = unclosed($0, quote); continued = 0; next }
 	pem { hidden++; pem = $0 !~ /-----END /; next }
 	continued || (block && (depth >= block || blank)) { hidden++; continued = $0 ~ /\\\r?$/; next }
-	(/^[ \t]*[#;!]/ && !(NR == 1 && /^#!\//)) || (hidden && blank) { hidden++; next }
+	(/^[ \t]*[#;!]/ && !(script && /^[ \t]*(!|;;)/) && !(NR == 1 && /^#!\//)) || (hidden && blank) { hidden++; next }
 	# A key, or a line of .pgpass or userlist.txt, can also be inside another file.
 	/^[ \t]*(-----BEGIN |[^ \t:=]+:([0-9]+|[*]):[^ :,]+:[^ :,]+:|"[^"]*"[ \t]+")/ { hidden++; pem = /-----BEGIN / && !/-----END /; next }
 	{
@@ -105,13 +107,16 @@ mask() {
 		shell = (script && !(NR == 1 && /^#![\/a-z]+( [a-z-]+)?\r?$/)) || /(^|[{])[ \t]*(script|misc_path)[ \t]+[^{]|^Exec(Start(Pre|Post)|Stop|Reload|Condition)/
 		if (shell && !script && match($0, /[{][ \t]*script[ \t]/)) $0 = substr($0, 1, RSTART) commands(substr($0, RSTART + 1))
 		else if (shell) $0 = commands($0)
-		flush(); block = cut = 0; comment = ""; low = tolower($0); gsub(/(test|\[|if|expect) ! /, "&\001", low); gsub(/! \001/, "_ ", low)
-		if (match(low, /[ \t][#;!]/)) { $0 = substr($0, 1, RSTART - 1); low = substr(low, 1, RSTART - 1); comment = closers($0) " # <hidden>" }
+		flush(); block = cut = 0; comment = ""; low = tolower($0); gsub(/(test|\[|if|expect|l7okc) ! /, "&\001", low); gsub(/! \001/, "_ ", low)
+		if (match(low, script ? "[ \t]#" : "[ \t][#;!]")) { $0 = substr($0, 1, RSTART - 1); low = substr(low, 1, RSTART - 1); comment = closers($0) " # <hidden>" }
+		# A path or a switch is no secret, and more flags can follow it.
+		gsub(/key[-_]file[= ]"\//, "_________\"/", low); gsub(/key[-_]file[= ]\//, "_________/", low)
+		if (low ~ /cert[-_]auth[:=] ?"?(true|false)/) gsub(/cert[-_]auth/, "_________", low)
 		gsub(/trigger.key|^key:|vip_key|pgpass:|password_encryption/, "&\001", low); gsub(/key\001/, "___", low); gsub(/.:\001/, "_:", low); gsub(/.\001/, "/", low)
 		if (match(low, "(pas+w|pass|pwd|secret|token|credential|key|salt)[a-z0-9_-]*[\"" q "]?[ \t]*[:=][ \t]*")) limit(RSTART + RLENGTH)
 		if (match(low, "(auth(_data)?|conninfo|_configuration|pw)[\"" q "]?[ \t]*[:=][ \t]*")) limit(RSTART + RLENGTH)
 		if (match(low, /(auth_pass|stats[ \t]+auth|authorization:?\\?|bearer|-password|-token|-key|-secret|sshpass|setenv|-header|-send|send-binary|send-lf|tcp-check[ \t]+send|[ \t]body(-lf)?|--user|--data|^[ \t]*(user[ \t].*[ \t]password|acl))[ \t=]+|[ \t]hdr[ \t(]|(hdr[a-z_]*|cook[a-z_]*|urlp|url_param|str|hmac|jwt_verify)[(]|http\/1.[01]\\/)) limit(RSTART + RLENGTH)
-		if (match($0, /[ \t]-[a-zA-Z]*[uHd][ \t]+|[ \t]-u/) || match(low, /[a-z0-9\/][?][a-z_-]+=/)) limit(RSTART + RLENGTH)
+		if ((low !~ /^set -/ && match($0, /[ \t]-[a-zA-Z]*[uHd][ \t]+|[ \t]-u/)) || match(low, /[a-z0-9\/][?][a-z_-]+=/)) limit(RSTART + RLENGTH)
 		if (match(low, /:\/\/[^ \t]*@/)) limit(RSTART + 3)
 		if (low ~ /user(name)?"?[ \t]*[:=][ \t]*[^ \t,]+:/ && match(low, /user(name)?"?[ \t]*[:=][ \t]*/)) limit(RSTART + RLENGTH)
 		if (match(low, /-----begin /)) limit(RSTART)

@@ -642,11 +642,13 @@ etcd-advertises-loopback:
 etcd-bootstrap-inconsistent:
   fires: |
     ETCD_NAME=etcd1
+    ETCD_INITIAL_ADVERTISE_PEER_URLS=http://10.0.0.1:2380
     ETCD_LISTEN_CLIENT_URLS=http://10.0.0.1:2379
     ETCD_ADVERTISE_CLIENT_URLS=http://10.0.0.1:2379
     ETCD_INITIAL_CLUSTER=e1=http://10.0.0.1:2380,e2=http://10.0.0.2:2380,e3=http://10.0.0.3:2380
   passes: |
     ETCD_NAME=e1
+    ETCD_INITIAL_ADVERTISE_PEER_URLS=http://10.0.0.1:2380
     ETCD_LISTEN_CLIENT_URLS=http://10.0.0.1:2379
     ETCD_ADVERTISE_CLIENT_URLS=http://10.0.0.1:2379
     ETCD_INITIAL_CLUSTER=e1=http://10.0.0.1:2380,e2=http://10.0.0.2:2380,e3=http://10.0.0.3:2380
@@ -1790,3 +1792,50 @@ unit-unsafe:
     User=postgres
     ExecStart=/usr/bin/patroni /etc/patroni.yml
     KillMode=process
+patroni-login-fails:
+  fires: |
+    scope: orders
+    name: db1
+    restapi:
+      listen: 10.0.0.1:8008
+    postgresql:
+      listen: 10.0.0.1:5432
+      pg_hba:
+      - host replication repl 10.0.0.0/24 scram-sha-256
+      - host shop shop 10.0.0.0/24 scram-sha-256
+  passes: |
+    scope: orders
+    name: db1
+    restapi:
+      listen: 10.0.0.1:8008
+    postgresql:
+      listen: 10.0.0.1:5432
+      pg_hba:
+      - host replication repl 10.0.0.0/24 scram-sha-256
+      - host shop shop 10.0.0.0/24 scram-sha-256
+      - host postgres postgres 10.0.0.1/32 scram-sha-256
+postgresql-tls-off:
+  fires: |
+    scope: orders
+    name: db1
+    restapi:
+      listen: 10.0.0.1:8008
+    postgresql:
+      listen: 10.0.0.1:5432
+      parameters:
+        ssl: "off"
+      pg_hba:
+      - hostssl replication repl 10.0.0.0/24 scram-sha-256
+      - hostssl all all 10.0.0.0/24 scram-sha-256
+  passes: |
+    scope: orders
+    name: db1
+    restapi:
+      listen: 10.0.0.1:8008
+    postgresql:
+      listen: 10.0.0.1:5432
+      parameters:
+        ssl: "on"
+      pg_hba:
+      - hostssl replication repl 10.0.0.0/24 scram-sha-256
+      - hostssl all all 10.0.0.0/24 scram-sha-256

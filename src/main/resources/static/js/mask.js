@@ -1,30 +1,46 @@
 // Hides passwords before the files leave the browser. Line numbers stay the same.
 (() => {
-  const HIDDEN = '<hidden>';
   const NAME = '[\\w.-]{0,40}(?:password|passwd|pass|pwd|secret|token)(?![\\w-])';
-  // Each pattern keeps its first group and hides the rest.
+  // Each pattern keeps its first group and hides the rest. Its template says where the placeholder goes.
   const SECRETS = [
-    [new RegExp(`([{,]\\s*["']?(?:${NAME}|auth)["']?\\s*:\\s*)(?:"(?:\\\\.|[^"\\\\])*"|'(?:''|[^'])*'|[^,}]+)`, 'gi'), `$1"${HIDDEN}"`],
-    [new RegExp(`^([\\s#;!>*-]{0,200}["']?(?:${NAME}|auth)["']?\\s*:[ \\t]*)\\S.*`, 'i'), `$1${HIDDEN}`],
-    [/^(\s{0,200}(?:export |- )?(?!VIP_(?:TRIGGER_)?KEY)\w{0,80}(?:PASSWORD|SECRET|TOKEN|_KEY)\w{0,40}\s*[=:]\s*)\S.*/, `$1${HIDDEN}`],
-    [/^(\s{0,200}- (["'])(?!VIP_(?:TRIGGER_)?KEY)\w{0,80}(?:PASSWORD|SECRET|TOKEN|_KEY)\w{0,40}=).*/, `$1${HIDDEN}$2`],
-    [/^(\s{0,200}repo\d*-[\w-]{0,40}(?:key|pass|token)[\w-]{0,20}\s*=\s*)\S.*/, `$1${HIDDEN}`],
-    [/(:\/\/[^\s?]{1,400}\?)[^\s"']+/g, `$1${HIDDEN}`],
-    [new RegExp(`(\\b${NAME}\\s*=\\s*)(?:"[^"]*"|'[^']*'|[^\\s"']+)`, 'gi'), `$1${HIDDEN}`],
-    [/(\b(?:auth_pass|stats\s+auth|insecure-password|Authorization:?)\s+)[^}]+/i, `$1${HIDDEN} `],
-    [/^(\s*user\s+\S+\s+password\s+)\S+/, `$1${HIDDEN}`],
-    [/(:\/\/)[^\s/@]+@/g, `$1${HIDDEN}@`],
-    [/(\s(?:-u|--user)[ =]?)["']?[^\s:"']+:[^\s"']+/g, `$1${HIDDEN}`],
+    [new RegExp(`([{,]\\s*["']?(?:${NAME}|auth)["']?\\s*:\\s*)(?:"(?:\\\\.|[^"\\\\])*"|'(?:''|[^'])*'|[^,}]+)`, 'gi'), '"%"'],
+    [new RegExp(`^([\\s#;!>*-]{0,200}["']?(?:${NAME}|auth)["']?\\s*:[ \\t]*)\\S.*`, 'i')],
+    [/^(\s{0,200}(?:export |- )?(?!VIP_(?:TRIGGER_)?KEY)\w{0,80}(?:PASSWORD|SECRET|TOKEN|_KEY)\w{0,40}\s*[=:]\s*)\S.*/],
+    [/^(\s{0,200}- (["'])(?!VIP_(?:TRIGGER_)?KEY)\w{0,80}(?:PASSWORD|SECRET|TOKEN|_KEY)\w{0,40}=).*/, '%$2'],
+    [/^(\s{0,200}repo\d*-[\w-]{0,40}(?:key|pass|token)[\w-]{0,20}\s*=\s*)\S.*/],
+    [/(:\/\/[^\s?]{1,400}\?)[^\s"']+/g],
+    [new RegExp(`(\\b${NAME}\\s*=\\s*)(?:"[^"]*"|'[^']*'|[^\\s"']+)`, 'gi')],
+    [/(\b(?:auth_pass|stats\s+auth|insecure-password|Authorization:?)\s+)[^}]+/i, '% '],
+    [/^(\s*user\s+\S+\s+password\s+)\S+/],
+    [/(:\/\/)[^\s/@]+@/g, '%@'],
+    [/(\s(?:-u|--user)[ =]?)["']?[^\s:"']+:[^\s"']+/g],
   ];
 
   const form = document.getElementById('review');
-  const SAMPLE = '<hidden-sample>';
-  const SAMPLES = [SAMPLE, ...form.dataset.samples.split(' ')];
+  const SAMPLES = form.dataset.samples.split(' ');
+  const numbers = new Map();
 
-  // The review only learns that a password is one of the well-known ones.
-  function marked(code, masked) {
-    const password = /password["']?\s*[:=]\s*["']?([^\s"',}]+)["']?\s*(?:[,}]|$)/i.exec(code);
-    return password && SAMPLES.includes(password[1].toLowerCase()) ? masked.replace(HIDDEN, SAMPLE) : masked;
+  // The review only learns which secrets are the same, and whether a password is a well-known one.
+  function placeholder(key, typed) {
+    const secret = typed.trim().replace(/^(["'])(.*)\1,?$/, '$2');
+    if (/^(<hidden(-sample)?(-\d+)?>|\$\{\w+\})$/.test(secret)) {
+      return secret;
+    }
+    // Stars, YAML's blocks and its aliases don't show the value.
+    if (/^(\*+|<.*>)$/.test(secret) || (/:\s*$/.test(key) && /^[|>*&]/.test(typed))) {
+      return '<hidden>';
+    }
+    // Keepalived only reads eight characters.
+    const read = /auth_pass\s/.test(key) ? secret.slice(0, 8) : secret;
+    numbers.set(read, numbers.get(read) ?? numbers.size + 1);
+    return `<hidden${/password/i.test(key) && SAMPLES.includes(secret.toLowerCase()) ? '-sample' : ''}-${numbers.get(read)}>`;
+  }
+
+  function hide(line, [pattern, template = '%']) {
+    return line.replace(pattern, (all, key, quote) => {
+      const secret = all.slice(key.length, template === '%$2' && all.endsWith(quote) ? -1 : undefined);
+      return key + template.replace('$2', quote).replace('%', () => placeholder(key, secret));
+    });
   }
 
   function mask(text) {
@@ -38,8 +54,8 @@
       block = new RegExp(`^\\s*${NAME}\\s*:`, 'i').test(line) ? indentation : -1;
       // Comments often hold old passwords. Those that mark a file or an omission stay.
       const code = /^\s*[#;!]/.test(line) && /^#!\s?\/|\.\.\.|^\W*[\w./-]+\.\w+\W*$|^# ?(sudo )?(cat|patronictl|etcdctl) /.test(line)
-        ? line : line.replace(/^(?!\[?[\w.-]+@)(|.*?\s)[#;](?![^"]*"\s*$).*/, '$1');
-      return marked(code, SECRETS.reduce((masked, [secret, kept]) => masked.replace(secret, kept), code));
+        ? line : line.replace(/^(?!\[?[\w.-]+@)(|.*?\s)(?!;;\s*$|;;? (?:then|do|esac)\s*$)[#;](?![^"]*"\s*$).*/, '$1');
+      return SECRETS.reduce(hide, code);
     }).join('\n');
   }
 

@@ -6,17 +6,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.review.Answer.Question;
 import dev.pghaadvisor.review.Answer.Reply;
+import dev.pghaadvisor.review.check.ConfigCheck;
 import dev.pghaadvisor.review.check.ConfigChecks;
 import dev.pghaadvisor.review.check.Impact;
 import dev.pghaadvisor.review.check.Quote;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Topic;
+import dev.pghaadvisor.review.config.VrrpInstance;
 import dev.pghaadvisor.review.path.Link;
 import dev.pghaadvisor.review.path.Link.Lane;
 import dev.pghaadvisor.review.path.Link.State;
@@ -46,18 +50,34 @@ record FailoverAnswer(Assessment cluster) {
 			.or(() -> finding(Impact.DOUBT, Reply.UNKNOWN));
 	}
 
+	/** The id of the check behind {@link #obstacle}. */
+	Optional<String> cause() {
+		Function<State, Optional<String>> link = (
+				state) -> Optional.of(weakest()).filter((one) -> one.state() == state).map(Link::check);
+		return cause(Impact.NO_WRITES)
+			.or(() -> Optional.of("members-share-host").filter((id) -> this.cluster.setup().isDemo()))
+			.or(() -> link.apply(State.BROKEN))
+			.or(() -> cause(Impact.NO_FAILOVER))
+			.or(() -> link.apply(State.DOUBTFUL))
+			.or(() -> cause(Impact.DOUBT));
+	}
+
+	private Optional<String> cause(Impact impact) {
+		return ConfigChecks.ALL.stream()
+			.map(ConfigCheck::id)
+			.filter((id) -> this.cluster.verdict(id).causing(impact).isPresent())
+			.findFirst();
+	}
+
 	private Link weakest() {
 		return this.cluster.wiring().failover();
 	}
 
 	private Optional<Answer> finding(Impact impact, Reply reply) {
-		return ConfigChecks.ALL.stream()
-			.flatMap((check) -> this.cluster.verdict(check.id())
-				.causing(impact)
-				.stream()
-				.map((place) -> answer(reply, (reply == Reply.NO) ? "finding" : "doubt", check.title())
-					.quoting(List.of(new Quote(place.file(), place.line(), place.text())))))
-			.findFirst();
+		return cause(impact).map(this.cluster::verdict)
+			.flatMap((verdict) -> verdict.causing(impact)
+				.map((place) -> answer(reply, (reply == Reply.NO) ? "finding" : "doubt", verdict.check().title())
+					.quoting(List.of(new Quote(place.file(), place.line(), place.text())))));
 	}
 
 	private Optional<Answer> link(State state) {
@@ -66,7 +86,10 @@ record FailoverAnswer(Assessment cluster) {
 			return Optional.empty();
 		}
 		Message title = this.cluster.verdict(link.check()).check().title();
-		Answer answer = (state != State.BROKEN) ? answer(Reply.UNKNOWN, "link-doubt", title, link.reason())
+		Answer answer = (state != State.BROKEN)
+				? answer(Reply.UNKNOWN,
+						link.check().matches("config-rejected|no-failover-candidate") ? "line-doubt" : "link-doubt",
+						title, link.reason())
 				: link.why().equals("majority") ? answer(Reply.NO, "dcs-with-leader", this.cluster.dcs(), link.to())
 						: answer(Reply.NO, "link", title, link.reason());
 		List<Wiring.Loss> losses = this.cluster.wiring().losses();
@@ -81,8 +104,20 @@ record FailoverAnswer(Assessment cluster) {
 	}
 
 	Answer answer() {
-		return obstacle().or(() -> gap().map((need) -> answer(Reply.UNKNOWN, "missing", need)))
+		return obstacle().or(this::unclear)
+			.or(() -> gap().map((need) -> answer(Reply.UNKNOWN, "missing", need)))
 			.orElseGet(this::promise);
+	}
+
+	/** Quotes the line that leaves the answer open, if no further file would help. */
+	private Optional<Answer> unclear() {
+		Link link = weakest();
+		return link.need()
+			.map((need) -> need.given(this.cluster.setup()))
+			.filter((need) -> link.isUnclear() || (link.state() == State.UNKNOWN && !link.lines().isEmpty()
+					&& (need == Need.LINE || need == Need.SETTING)))
+			.map((need) -> answer(Reply.UNKNOWN, "missing", need.what())
+				.quoting(link.lines().stream().map(Quote::of).toList()));
 	}
 
 	private Optional<Message> gap() {
@@ -98,6 +133,7 @@ record FailoverAnswer(Assessment cluster) {
 			.filter(gaps::get)
 			.findFirst()
 			.or(() -> weakest().need().filter((need) -> weakest().state() == State.UNKNOWN))
+			.map((need) -> need.given(setup))
 			.map((need) -> (need == Need.UNREAD) ? this.cluster.unread() : need.what())
 			.or(() -> this.cluster.missing("sync-strict-no-spare"))
 			.or(() -> setup.companions().vipManagers().isEmpty() ? Optional.empty()
@@ -111,7 +147,7 @@ record FailoverAnswer(Assessment cluster) {
 		Wiring wiring = this.cluster.wiring();
 		Forecast lost = this.cluster.prediction().of(Scenario.LEADER_POWEROFF).orElseThrow();
 		if (lost.unbounded()) {
-			return answer(Reply.NO, "finding", this.cluster.verdict("sync-strict-no-spare").check().title());
+			return answer(Reply.UNKNOWN, "missing", Need.LIST.what());
 		}
 		Answer yes = answer(Reply.YES,
 				setup.shared().isStandbyCluster() ? "standby" : setup.inContainers() ? "container" : "resumes",
@@ -124,6 +160,10 @@ record FailoverAnswer(Assessment cluster) {
 			.providedIf(wiring.links().stream().anyMatch((link) -> link.lane() == Lane.LOCK && link.isFaulty()),
 					"spare-link")
 			.providedIf(setup.list().isEmpty(), "replica")
+			.providedIf(Stream.of("replication-login-fails", "vrrp-peers-differ")
+				.flatMap((id) -> this.cluster.verdict(id).missing().stream())
+				.anyMatch(Set.of(Need.HIDDEN, Need.PASSWORDS)::contains), "hidden")
+			.providedIf(setup.writeVips().stream().anyMatch(VrrpInstance::lacksScript), "script")
 			.providedIf(layout.design().isEmpty(), "drivers")
 			.providedIf(layout.proxied() && !layout.hasVip(), "proxy")
 			.providedIf(layout.proxied() && this.cluster.doubts(Topic.KEEPALIVED), "proxy-vip")

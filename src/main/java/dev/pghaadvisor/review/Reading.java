@@ -1,5 +1,6 @@
 package dev.pghaadvisor.review;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,10 +26,17 @@ record Reading(SetupReader reader, List<Assessment> clusters, List<Verdict> verd
 			.stream()
 			.map((setup) -> Assessment.of(setup, unread))
 			.toList();
+		List<String> causes = clusters.stream()
+			.map(FailoverAnswer::new)
+			.sorted(Comparator.comparing((one) -> one.obstacle().filter(Answer::isBad).isEmpty()))
+			.flatMap((one) -> one.cause().stream())
+			.limit(1)
+			.toList();
 		return new Reading(reader, clusters,
 				ConfigChecks.ALL.stream()
 					.map((check) -> Verdict.merged(clusters.stream().map((one) -> one.verdict(check.id())).toList()))
-					.sorted(Verdict.ORDER)
+					.sorted(Comparator.comparing((Verdict one) -> !causes.contains(one.check().id()))
+						.thenComparing(Verdict.ORDER))
 					.toList());
 	}
 

@@ -18,7 +18,8 @@ record SafetyAnswers(Assessment cluster) {
 	/** A finding with which the replication mode no longer bounds the loss. */
 	Optional<Message> unboundedLoss() {
 		return this.cluster.found("durability-off", "cluster-identity-differs", "member-name-duplicate",
-				"hba-replication-missing", "replication-login-fails", "replica-stops-replay", "etcd3-lock-bug");
+				"hba-replication-missing", "postgresql-tls-off", "replication-login-fails", "replica-stops-replay",
+				"etcd3-lock-bug");
 	}
 
 	Answer commitLoss() {

@@ -16,8 +16,6 @@ import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.review.Answer.Reply;
-import dev.pghaadvisor.review.config.Versions;
-import dev.pghaadvisor.review.paste.Upload;
 import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 
@@ -147,7 +145,7 @@ class BrokenLinkTests {
 		Map<Reply, Integer> replies = new TreeMap<>();
 		clusters.forEach((name, sound) -> {
 			for (int round = 0; round < 4; round++) {
-				Answer answer = answer((round == 0) ? sound : renumbered(sound, random));
+				Answer answer = Reviews.failover((round == 0) ? sound : renumbered(sound, random));
 				if (answer.reply() != Reply.YES) {
 					wrong.add(name + ": " + answer);
 				}
@@ -156,7 +154,7 @@ class BrokenLinkTests {
 				Map<String, String> broken = one.in(sound, random);
 				if (!broken.equals(sound) && !NO_LINK.matcher(name + one).matches()) {
 					tried.add(one);
-					Answer answer = answer(random.nextBoolean() ? broken : renumbered(broken, random));
+					Answer answer = Reviews.failover(random.nextBoolean() ? broken : renumbered(broken, random));
 					replies.merge(answer.reply(), 1, Integer::sum);
 					if (answer.reply() == Reply.YES || (answer.reply() == Reply.NO && answer.lines().isEmpty())) {
 						wrong.add(name + ": " + one + ": " + answer.reply());
@@ -169,7 +167,7 @@ class BrokenLinkTests {
 		assertThat(tried).containsAll(BREAKS);
 	}
 
-	private static Map<String, String> bundle(Persona persona) {
+	static Map<String, String> bundle(Persona persona) {
 		return Components.bundle(persona.plan(), Map.of())
 			.files()
 			.values()
@@ -193,14 +191,6 @@ class BrokenLinkTests {
 		Map<String, String> other = new TreeMap<>(files);
 		changes.forEach((from, to) -> other.replaceAll((path, text) -> text.replaceAll(from, to)));
 		return other;
-	}
-
-	private static Answer answer(Map<String, String> files) {
-		List<Upload> uploads = files.entrySet()
-			.stream()
-			.map((file) -> new Upload(file.getKey(), file.getValue()))
-			.toList();
-		return Reading.of(uploads, new Versions(Map.of()), List.of()).first().answers().get(0);
 	}
 
 }

@@ -37,6 +37,7 @@ class CheckExamplesTests {
 		Verdict fired = verdict(id, example.fires(), example.versions());
 		assertThat(fired.places()).isNotEmpty()
 			.allSatisfy((place) -> assertThat(place.line()).isBetween(1, (int) example.fires().lines().count()));
+		Reviews.failover(Map.of("paste", example.fires()));
 		Verdict passed = verdict(id, example.passes(), example.versions());
 		assertThat(passed.places()).isEmpty();
 		assertThat(passed.missing()).isEmpty();

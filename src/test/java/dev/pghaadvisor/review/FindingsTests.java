@@ -23,7 +23,7 @@ class FindingsTests {
 	private static final String SOUND = Reviews.members(PATRONI.replace("name: db1", "namespace: /db/\nname: db1"))
 			+ HAPROXY;
 
-	private static final String VIP = "vrrp_instance v {\nvirtual_ipaddress {\n10.4.0.50\n}\n}\n";
+	private static final String VIP = "vrrp_instance v {\ninterface eth0\nvirtual_router_id 7\nvirtual_ipaddress {\n10.4.0.50\n}\n}\n";
 
 	@Test
 	void aNoQuotesBothLinesAndMarksTheLink() {
@@ -55,9 +55,8 @@ class FindingsTests {
 
 	@Test
 	void anUnreadableFileIsNamedAndAccusesNoOther() {
-		Review review = Reviews.of(List.of(new Upload("all", SOUND),
-				new Upload("etcd1.env",
-						"ETCD_NAME=e1\nETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379\nETCD_DATA_DIR=/a\n"),
+		Review review = Reviews.of(List.of(new Upload("all", SOUND), new Upload("etcd1.env",
+				"ETCD_NAME=e1\nETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379\nETCD_DATA_DIR=/a\nETCD_ADVERTISE_CLIENT_URLS=http://10.4.0.1:2379\n"),
 				new Upload("etcd2.env", "ETCD_NAME={{ name }}\n")), Map.of());
 		assertThat(failover(review).reason().english()).contains("etcd2.env, line 1");
 		assertThat(Reviews.found(review)).doesNotContain("etcd-too-few-members");

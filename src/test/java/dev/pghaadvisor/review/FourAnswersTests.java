@@ -109,8 +109,8 @@ class FourAnswersTests {
 	@Test
 	void aCopiedAddressDoesNotHideAMissingServer() {
 		String members = Reviews.members(PATRONI).replace("10.4.0.3:5432", "10.4.0.2:5432");
-		assertThat(Reviews.found(Reviews.of(members + TWO))).startsWith("connect-address-unreachable",
-				"haproxy-member-missing");
+		assertThat(Reviews.found(Reviews.of(members + TWO))).startsWith("haproxy-member-missing",
+				"connect-address-unreachable");
 		assertThat(Reviews.found(Reviews.of(members + HAPROXY))).doesNotContain("haproxy-member-missing");
 	}
 

@@ -4,18 +4,26 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.review.check.Verdict;
 import dev.pghaadvisor.review.config.Versions;
+import dev.pghaadvisor.review.paste.Collected;
 import dev.pghaadvisor.review.paste.Upload;
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.support.Command;
 import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs reviews for the tests. */
 public final class Reviews {
@@ -46,6 +54,7 @@ public final class Reviews {
 			  pg_hba:
 			  - host replication repl 10.4.0.0/24 scram-sha-256
 			  - host shop web 10.4.0.0/16 scram-sha-256
+			  - host postgres postgres 127.0.0.1/32 scram-sha-256
 			""";
 
 	static final String HAPROXY = """
@@ -67,6 +76,42 @@ public final class Reviews {
 
 	public static Review of(List<Upload> uploads, Map<String, String> versions) {
 		return Review.of(ADVISOR, uploads, new Versions(versions), Set.of());
+	}
+
+	static Reading read(Map<String, String> files) {
+		return Reading.of(
+				Collected.unpack(
+						files.entrySet().stream().map((file) -> new Upload(file.getKey(), file.getValue())).toList()),
+				new Versions(Map.of()), List.of());
+	}
+
+	/** The first answer. Also asserts that the first finding is the cause of a No. */
+	static Answer failover(Map<String, String> files) {
+		Reading reading = read(files);
+		Answer answer = reading.first().answers().get(0);
+		if (answer.isBad()) {
+			Verdict first = reading.verdicts().get(0);
+			assertThat(first.places()).as(answer.toString())
+				.anyMatch((place) -> answer.lines().isEmpty() || (place.file().equals(answer.lines().get(0).file())
+						&& place.line() == answer.lines().get(0).line()));
+		}
+		return answer;
+	}
+
+	/** Each file as collect.sh prints it, without its heading. */
+	static Map<String, String> collected(Map<String, String> files, Path folder) throws IOException {
+		List<String> command = new ArrayList<>(
+				List.of("sh", Path.of("src/main/resources/review/collect.sh").toAbsolutePath().toString()));
+		for (Map.Entry<String, String> file : files.entrySet()) {
+			Path path = folder.resolve(file.getKey());
+			Files.createDirectories(path.getParent());
+			command.add(Files.writeString(path, file.getValue()).toString());
+		}
+		Iterator<Upload> printed = Collected.unpack(List.of(new Upload("output", Command.of(command).run().orThrow())))
+			.iterator();
+		Map<String, String> masked = new TreeMap<>();
+		files.keySet().forEach((name) -> masked.put(name, printed.next().text()));
+		return masked;
 	}
 
 	public static List<String> found(Review review) {

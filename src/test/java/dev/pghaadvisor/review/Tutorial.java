@@ -3,6 +3,8 @@ package dev.pghaadvisor.review;
 import java.util.Map;
 import java.util.TreeMap;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /** Sound clusters in the style of tutorials, with one folder for each host. */
 enum Tutorial {
 
@@ -61,6 +63,7 @@ enum Tutorial {
 			    weight %d
 			}
 			vrrp_instance main {
+			    interface eth0
 			    virtual_router_id 51
 			    priority 1#0
 			    virtual_ipaddress {
@@ -71,6 +74,14 @@ enum Tutorial {
 			    }
 			}
 			""";
+
+	/** Replaces text in the files whose path has a match of the pattern. */
+	Map<String, String> with(String paths, String from, String to) {
+		Map<String, String> files = files();
+		files.replaceAll((path, text) -> path.matches(".*(" + paths + ").*") ? text.replaceAll(from, to) : text);
+		assertThat(files).isNotEqualTo(files());
+		return files;
+	}
 
 	Map<String, String> files() {
 		Map<String, String> files = new TreeMap<>();

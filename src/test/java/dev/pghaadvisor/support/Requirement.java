@@ -42,6 +42,9 @@ public enum Requirement {
 			new Tool("openssl", "openssl"), new Tool("unzip", "unzip"), new Tool("apt-ftparchive", "apt-utils"),
 			new Tool("mkfs.ext4", "e2fsprogs"), new Tool("patch", "patch")),
 
+	/** Keepalived's config checker. */
+	KEEPALIVED(false, new Tool("keepalived", "keepalived"), new Tool("ip", "iproute2")),
+
 	/** The interpreter for the host programs' unit tests. */
 	PYTHON(false, new Tool("python3", "python3")),
 

@@ -39,7 +39,7 @@ class ReviewIT extends BrowserTest {
 				  window.fetch = (url, { body }) => new Promise(async () => done(await new Response(body).text()));
 				  form.requestSubmit();
 				})""");
-		assertThat(sent).asString().contains("more.txt", "auth_pass <hidden>", "nopreempt").doesNotContain(SECRET);
+		assertThat(sent).asString().contains("more.txt", "auth_pass <hidden-3>", "nopreempt").doesNotContain(SECRET);
 		page.evaluate("() => { window.fetch = window.send; }");
 		page.getByText("Review the files").click();
 		page.locator("#verdict").waitFor();

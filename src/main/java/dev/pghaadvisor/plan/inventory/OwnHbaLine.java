@@ -2,10 +2,6 @@ package dev.pghaadvisor.plan.inventory;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.network.Ipv4Address;
@@ -24,18 +20,6 @@ public record OwnHbaLine(String text, @Nullable Cidr from) {
 
 	static final String VALID = "a line such as hostssl app reporter 192.0.2.0/25 scram-sha-256";
 
-	private static final Pattern WORD = Pattern.compile("(?:[^ \"#]++|\"[^\"]*+\")++|#.*|\"");
-
-	private static final Pattern NAMES = Pattern.compile("(?:(?:[+]?[\\w$.-]+|\"[\\w$. -]+\")(?:,(?!$)|$))+");
-
-	/**
-	 * The options of each method (PostgreSQL manual, "Authentication Methods"), except
-	 * those that hold a secret.
-	 */
-	private static final Map<String, String> METHODS = new TreeMap<>(Map.of("scram-sha-256", "", "md5", "", "peer", "",
-			"cert", "clientname=(CN|DN)", "gss", "include_realm=[01]|krb_realm=.+", "pam", "pamservice=.+", "ldap",
-			"ldap(server|prefix|suffix|basedn|searchattribute|searchfilter)=.+|ldapport=[0-9]{2,5}|ldapscheme=ldaps?|ldaptls=[01]"));
-
 	static List<OwnHbaLine> read(InventoryReader reader, InventoryField<List<OwnHbaLine>> field) {
 		boolean authority = reader.get(InventoryFields.POSTGRESQL_SETTINGS)
 			.stream()
@@ -51,8 +35,7 @@ public record OwnHbaLine(String text, @Nullable Cidr from) {
 			throw new FieldLines.Refusal("This line contains a password, which reports would show",
 					"a line without a password");
 		}
-		List<String> words = new ArrayList<>(
-				WORD.matcher(line).results().map(MatchResult::group).filter((word) -> !word.startsWith("#")).toList());
+		List<String> words = new ArrayList<>(HbaSyntax.words(line));
 		boolean local = words.get(0).equals("local");
 		int method = local ? 3 : 4;
 		if (!local && words.size() > 5 && Ipv4Address.isOne(words.get(4))) {
@@ -60,8 +43,9 @@ public record OwnHbaLine(String text, @Nullable Cidr from) {
 		}
 		if (!words.get(0).matches("local|host|hostssl|hostnossl|hostgssenc") || words.size() <= method
 				|| words.contains("\"") || !String.join(" ", words).matches("[ -\\[\\]-~]+")
-				|| words.get(1).length() + words.get(2).length() > 300 || !NAMES.matcher(words.get(1)).matches()
-				|| !NAMES.matcher(words.get(2)).matches()) {
+				|| words.get(1).length() + words.get(2).length() > 300
+				|| !HbaSyntax.NAMES.matcher(words.get(1)).matches()
+				|| !HbaSyntax.NAMES.matcher(words.get(2)).matches()) {
 			throw new IllegalArgumentException("This isn't a line for pg_hba.conf");
 		}
 		Cidr from = local ? null : subnet(words.get(3));
@@ -90,14 +74,14 @@ public record OwnHbaLine(String text, @Nullable Cidr from) {
 			throw new FieldLines.Refusal("The generated lines come first, so this line couldn't keep a client out",
 					"narrower subnets for your applications and roles instead");
 		}
-		String known = METHODS.get(method);
+		String known = HbaSyntax.METHODS.get(method);
 		if (known == null) {
 			throw new FieldLines.Refusal(
 					method.equals("trust") ? "With trust, anyone could log in without a password"
 							: "The method " + Shown.of(method) + " isn't supported",
-					"one of " + String.join(", ", METHODS.keySet()));
+					"one of " + String.join(", ", HbaSyntax.METHODS.keySet()));
 		}
-		if (method.equals("peer") && !type.equals("local") || method.equals("gss") && type.equals("local")) {
+		if (!HbaSyntax.fits(type, method)) {
 			throw new FieldLines.Refusal("%s doesn't work with %s".formatted(method, type), "another method");
 		}
 		options.stream()
@@ -108,14 +92,11 @@ public record OwnHbaLine(String text, @Nullable Cidr from) {
 						+ " isn't supported with this method or value", "the line without it");
 			});
 		String all = String.join(" ", options);
-		if ((method.equals("cert") || all.contains("clientcert=")) && !(authority && type.equals("hostssl"))) {
+		if (HbaSyntax.needsCertificate(method, all) && !(authority && type.equals("hostssl"))) {
 			throw new FieldLines.Refusal("Client certificates need hostssl and a CA",
 					"a hostssl line, and ssl_ca_file among your PostgreSQL settings");
 		}
-		if (method.equals("ldap") && (!all.contains("ldapserver=")
-				|| all.contains("ldapbasedn=") == all.matches(".*ldap(prefix|suffix)=.*")
-				|| all.contains("ldapsearch") && !all.contains("ldapbasedn=")
-				|| all.contains("ldapsearchattribute=") && all.contains("ldapsearchfilter="))) {
+		if (method.equals("ldap") && HbaSyntax.isBadLdap(all)) {
 			throw new FieldLines.Refusal("These LDAP options are incomplete or exclude each other",
 					"ldapserver, and either ldapbasedn or ldapprefix and ldapsuffix");
 		}

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.springframework.core.io.ClassPathResource;
@@ -24,6 +25,9 @@ import org.springframework.core.io.ClassPathResource;
 public record KnownSetting(String name, int since, int until, boolean restart, String type, List<String> limits) {
 
 	private static final List<KnownSetting> ALL = readAll();
+
+	private static final Map<String, List<KnownSetting>> BY_NAME = ALL.stream()
+		.collect(Collectors.groupingBy(KnownSetting::name));
 
 	private static final Map<String, String> BOOLEANS = Map.of("on", "on", "true", "on", "yes", "on", "1", "on", "off",
 			"off", "false", "off", "no", "off", "0", "off");
@@ -45,6 +49,11 @@ public record KnownSetting(String name, int since, int until, boolean restart, S
 		catch (IOException ex) {
 			throw new UncheckedIOException("Cannot read the list of PostgreSQL's settings", ex);
 		}
+	}
+
+	/** One setting in all versions that have it. */
+	public static List<KnownSetting> named(String name) {
+		return BY_NAME.getOrDefault(name, List.of());
 	}
 
 	/** All settings of a major version. */

@@ -100,10 +100,8 @@ final class AccessChecks {
 	private static void replication(Setup setup, Verdict verdict) {
 		List<Rules> lists = lists(setup, verdict);
 		List<Member> members = verdict.wiring().members();
-		String rules = lists.isEmpty() ? ""
-				: replicationRules(members.stream().map(Member::address).toList(), lists.get(0));
 		Set<String> refused = verdict
-			.follow("# Add after the replication rules that work, but before any reject rule:\n" + rules)
+			.follow((link) -> MissingRules.replication(setup, link, members.stream().map(Member::address).toList()))
 			.stream()
 			.map(Link::from)
 			.collect(Collectors.toSet());
@@ -130,23 +128,8 @@ final class AccessChecks {
 			return Change.NONE;
 		}
 		Line last = list.lines().get(list.lines().size() - 1).line();
-		String type = list.lines().stream().anyMatch((rule) -> rule.type().equals("hostssl")) ? "hostssl" : "host";
 		return Change.of(Edit.insert(Edit.Position.AFTER, last, last,
-				"%s%s replication %s %s/32 %s".formatted(yaml ? "- " : "", type, user, member.host(), method(list))));
-	}
-
-	/** The method md5 accepts both kinds of hash. */
-	private static String method(Rules list) {
-		return list.lines().stream().anyMatch((rule) -> rule.method().equals("md5")) ? "md5" : "scram-sha-256";
-	}
-
-	private static String replicationRules(List<Address> members, Rules list) {
-		String method = method(list);
-		List<String> addresses = (members.size() > 1 && members.stream().allMatch(Address::isIp))
-				? members.stream().map(Address::host).toList() : List.of("<each member>");
-		return addresses.stream()
-			.map((address) -> "- host replication <user> " + address + "/32 " + method)
-			.collect(Collectors.joining("\n"));
+				MissingRules.rule(setup, list.file(), "replication " + user + " " + member.host() + "/32")));
 	}
 
 	private static void trust(Setup setup, Verdict verdict) {

@@ -5,6 +5,7 @@ import java.util.function.BiConsumer;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Topic;
+import dev.pghaadvisor.review.path.Link;
 import dev.pghaadvisor.review.path.Wiring;
 import dev.pghaadvisor.text.Message;
 
@@ -23,13 +24,14 @@ public record ConfigCheck(String id, Severity severity, Impact impact, Remedy re
 
 	public Verdict run(Setup setup, Wiring wiring) {
 		Verdict verdict = new Verdict(this, wiring);
-		if (!Coverage.applies(this.id, setup)) {
+		if (!Coverage.applies(this.id, setup) && wiring.of(this.id).stream().noneMatch(Link::isFaulty)) {
 			verdict.skip();
 		}
 		else if (verdict.given(!Coverage.isOverridden(this.id, setup), Need.UNREAD)) {
 			this.test.accept(setup, verdict);
 			verdict.given(!setup.companions().unread().contains(Coverage.topic(this.id)), Need.UNREAD);
 		}
+		verdict.settle(setup);
 		return verdict;
 	}
 

@@ -82,7 +82,7 @@ final class EtcdChecks {
 		}
 	}
 
-	private static String write(EtcdFile file, String flag, String value) {
+	static String write(EtcdFile file, String flag, String value) {
 		if (file.yaml()) {
 			return flag + ": " + value;
 		}
@@ -97,7 +97,8 @@ final class EtcdChecks {
 	}
 
 	private static void api(Setup setup, Verdict verdict) {
-		verdict.follow("protocol: <http or https, as in etcd's client URLs>");
+		verdict.follow((link) -> link.listener().text().contains("https:") ? "protocol: https\ncacert: <etcd's CA>"
+				: "# etcd, with https in its client URLs:\nETCD_CERT_FILE=<certificate>\nETCD_KEY_FILE=<key>");
 		Versions versions = setup.versions();
 		for (PatroniFile client : clients(setup, verdict)) {
 			boolean v3 = client.at("etcd3").isSet();
@@ -275,9 +276,11 @@ final class EtcdChecks {
 	private static void bootstrap(Setup setup, Verdict verdict) {
 		Map<String, String> urls = new HashMap<>();
 		verdict.follow("");
+		// A running etcd ignores these settings, but a new one doesn't start.
+		Impact impact = (setup.etcdVoters().isEmpty() && !setup.streams()) ? Impact.DOUBT : Impact.INTENT;
 		for (EtcdFile file : files(setup, verdict)) {
 			Entry cluster = file.at("initial-cluster");
-			String name = file.at("name").text();
+			String name = (file.isWhole() && !file.at("name").isSet()) ? "default" : file.at("name").text();
 			String url = file.at("initial-advertise-peer-urls").text().split(",", 2)[0].strip();
 			if (!verdict.given(cluster.isSet(), Need.ETCD) || !verdict
 				.given(!Address.isPlaceholder(cluster.text() + " " + name + " " + url), Need.ADDRESSES)) {
@@ -289,12 +292,14 @@ final class EtcdChecks {
 					: file.peers()
 						.stream()
 						.anyMatch((peer) -> url.isEmpty() ? peer.startsWith(name + "=")
-								: peer.equalsIgnoreCase(name + "=" + url));
-			if (!listed || !file.peers().stream().allMatch((peer) -> peer.matches("[^=\\s]+=\\w+://[^=\\s]+:\\d+"))) {
-				verdict.found(cluster.line(), corrected);
+								: peer.startsWith(name + "=") && peer.equalsIgnoreCase(name + "=" + url));
+			if (!listed || (file.isWhole() && url.isEmpty() && file.peers().size() > 1)
+					|| !file.peers().stream().allMatch((peer) -> peer.matches("[^=\\s]+=\\w+://[^=\\s]+:\\d+"))) {
+				verdict.found(Severity.HYGIENE, impact, cluster.line(), corrected);
 			}
 			if (!name.isEmpty() && !url.isEmpty() && !urls.computeIfAbsent(name, (first) -> url).equals(url)) {
-				verdict.found(file.at("name").line(), write(file, "name", "<unique name>"));
+				verdict.found(Severity.HYGIENE, impact, file.at("name").or(cluster).line(),
+						write(file, "name", "<unique name>"));
 			}
 		}
 	}

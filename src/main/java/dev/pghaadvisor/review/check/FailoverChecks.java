@@ -160,7 +160,7 @@ final class FailoverChecks {
 			.filter((list) -> !list.fragment())
 			.map((list) -> list.replicas().stream().filter((row) -> !row.noSync()).count())
 			.orElseGet(() -> Math.max(setup.size(), setup.members().size()) - 1
-					- setup.patroni().stream().filter((file) -> file.at("tags/nosync").isOn()).count());
+					- setup.patroni().stream().filter((file) -> file.noSync().isPresent()).count());
 	}
 
 	private static void failsafe(Setup setup, Verdict verdict) {

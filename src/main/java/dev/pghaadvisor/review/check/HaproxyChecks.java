@@ -1,5 +1,6 @@
 package dev.pghaadvisor.review.check;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -164,7 +165,17 @@ final class HaproxyChecks {
 	}
 
 	private static void cannotPass(Setup setup, Verdict verdict) {
-		verdict.follow(CHECK);
+		verdict.follow((link) -> switch (link.why()) {
+			case "tls" -> link.listener().text().contains("certfile")
+					? "default-server check-ssl verify required ca-file <the API's CA>"
+					: "# Patroni:\nrestapi:\n  certfile: <certificate>\n  keyfile: <key>";
+			case "certificate" -> "default-server crt <client certificate with its key>";
+			// The port on a server's own line overrides default-server.
+			case "port" -> link.caller().text().contains(" port ")
+					? link.caller().shown().replaceFirst(" port \\d+", " port <API port>") : CHECK;
+			case "address", "other-host" -> "";
+			default -> CHECK;
+		});
 		for (Proxy proxy : wholeDatabases(setup, verdict)) {
 			if (proxy.checksHttp() && proxy.servers().stream().anyMatch(proxy::checksDatabasePort)) {
 				verdict.repair(() -> askPatroni(setup, proxy, Change.NONE));
@@ -173,15 +184,20 @@ final class HaproxyChecks {
 	}
 
 	private static void idle(Setup setup, Verdict verdict) {
+		Set<Proxy> writes = Set.copyOf(setup.writes());
 		for (Proxy proxy : wholeDatabases(setup, verdict)) {
 			Directive tunnel = proxy.get("timeout tunnel");
 			Stream<Directive> timeouts = tunnel.isPresent() ? Stream.of(tunnel)
 					: Stream.concat(proxy.frontends().stream().map((frontend) -> frontend.get("timeout client")),
 							Stream.of(proxy.get("timeout server")));
 			timeouts.filter((timeout) -> timeout.seconds(0) > 0 && timeout.seconds(0) < SHORTEST_IDLE)
-				.findFirst()
+				.min(Comparator.comparing((timeout) -> timeout.seconds(0) >= 1))
 				.ifPresent((timeout) -> {
-					verdict.found(timeout.line(), "timeout tunnel 24h");
+					// A number without a unit means milliseconds, which cuts off ordinary
+					// sessions.
+					verdict.found(Severity.OUTAGE,
+							(timeout.seconds(0) < 1 && writes.contains(proxy)) ? Impact.NO_WRITES : Impact.WEAK_DEFAULT,
+							timeout.line(), "timeout tunnel 24h");
 					verdict.repair(() -> HaproxyEdits.directive(proxy, "timeout tunnel", "24h"));
 				});
 		}

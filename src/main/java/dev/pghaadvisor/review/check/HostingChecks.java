@@ -100,6 +100,9 @@ final class HostingChecks {
 			pins.forEach((pin) -> verdict.found(pin.line(),
 					"constraints: [node.hostname == <another node for each member>]"));
 		}
+		if (setup.isDemo()) {
+			verdict.found(setup.patroni().get(0).at("postgresql/listen").line(), "");
+		}
 		if (addresses.size() == all && addresses.stream()
 			.allMatch((one) -> one.isIp() && !one.isLoopback() && one.host().equals(addresses.get(0).host()))) {
 			verdict.found(setup.list()

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.review.check;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +13,8 @@ import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Block;
 import dev.pghaadvisor.review.config.CheckScript;
 import dev.pghaadvisor.review.config.Directive;
+import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.Majority;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.VrrpInstance;
@@ -41,7 +44,7 @@ final class KeepalivedChecks {
 					KeepalivedChecks::user),
 			new ConfigCheck("vip-weight-ineffective", Severity.OUTAGE, Impact.INTENT, Remedy.KEEPALIVED, MANUAL,
 					KeepalivedChecks::weights),
-			new ConfigCheck("vip-unreachable", Severity.OUTAGE, Impact.NO_WRITES, Remedy.KEEPALIVED, MANUAL,
+			new ConfigCheck("vip-unreachable", Severity.OUTAGE, Impact.NO_WRITES, Remedy.RESTART, MANUAL,
 					KeepalivedChecks::unreachable),
 			new ConfigCheck("vrrp-peers-differ", Severity.OUTAGE, Impact.DOUBT, Remedy.KEEPALIVED,
 					"https://www.rfc-editor.org/rfc/rfc3768#section-7.1", KeepalivedChecks::peers),
@@ -176,7 +179,12 @@ final class KeepalivedChecks {
 	}
 
 	private static void unreachable(Setup setup, Verdict verdict) {
-		verdict.follow(setup.isDirect() ? "listen: 0.0.0.0:<port>" : "bind *:<port>");
+		verdict.follow((link) -> !link.why().equals("address") ? "" : switch (link.program()) {
+			case PGBOUNCER -> "listen_addr = *";
+			case HAPROXY -> link.listener().shown().replaceFirst("\\S*(:\\d+)", "*$1");
+			default -> "# Patroni then logs in from 127.0.0.1, so pg_hba must admit that.\n"
+					+ link.listener().shown().replaceFirst("(?i)(listen\\W+)[\\w., -]+", "$10.0.0.0");
+		});
 		for (VrrpInstance instance : verdict.given(setup.vrrp(), Need.KEEPALIVED)) {
 			Directive drops = instance.block()
 				.get("no_accept")
@@ -189,17 +197,27 @@ final class KeepalivedChecks {
 	}
 
 	private static void peers(Setup setup, Verdict verdict) {
+		verdict.follow((link) -> link.listener().shown());
 		Map<String, List<VrrpInstance>> sharing = byVip(setup);
 		for (VrrpInstance instance : verdict.given(setup.vrrp(), Need.KEEPALIVED)) {
-			for (VrrpInstance peer : verdict.given(peersOf(instance, sharing), Need.PEER_KEEPALIVED)) {
+			List<VrrpInstance> peers = verdict.given(peersOf(instance, sharing), Need.PEER_KEEPALIVED);
+			VrrpInstance usual = Majority.of(
+					Stream.concat(Stream.of(instance), peers.stream())
+						.filter((one) -> !one.fragment())
+						.sorted(Comparator.comparing(VrrpInstance::file))
+						.toList(),
+					(one) -> List.of(one.block().get("virtual_router_id").last(), one.version(), one.vips(),
+							one.advertInterval(), start(one.block().block("authentication").get("auth_pass").word(1))))
+				.orElse(instance);
+			for (VrrpInstance peer : peers) {
 				if (verdict.given(!instance.fragment() && !peer.fragment(), Need.KEEPALIVED)) {
-					compare(instance, peer, verdict);
+					compare(instance, peer, peer == usual, verdict);
 				}
 			}
 		}
 	}
 
-	private static void compare(VrrpInstance own, VrrpInstance peer, Verdict verdict) {
+	private static void compare(VrrpInstance own, VrrpInstance peer, boolean usual, Verdict verdict) {
 		Block block = own.block();
 		Directive source = peer.block().get("unicast_src_ip");
 		List<String> unicast = block.items("unicast_peer");
@@ -207,7 +225,7 @@ final class KeepalivedChecks {
 				&& unicast.stream().noneMatch(Address::isPlaceholder)) {
 			verdict.found(block.get("unicast_peer").line(), "unicast_peer {\n    " + source.last() + "\n    …\n}");
 		}
-		if (peer.file() > own.file()) {
+		if (!usual) {
 			return;
 		}
 		Directive id = peer.block().get("virtual_router_id");
@@ -229,7 +247,7 @@ final class KeepalivedChecks {
 		Directive password = block.block("authentication").get("auth_pass");
 		String other = peer.block().block("authentication").get("auth_pass").word(1);
 		if (own.version() == 2
-				&& verdict.given(!(password.word(1) + " " + other).matches("(.* )?[<$*].*"), Need.PASSWORDS)
+				&& verdict.given(!Entry.isPlaceholder(password.word(1)) && !Entry.isPlaceholder(other), Need.PASSWORDS)
 				&& !start(password.word(1)).equals(start(other))) {
 			verdict.found(password.or(block.directive()).line(), "auth_pass <the same on every host>");
 		}
@@ -237,7 +255,7 @@ final class KeepalivedChecks {
 
 	/** Keepalived uses only a password's first eight characters. */
 	private static String start(String password) {
-		return password.substring(0, Math.min(8, password.length()));
+		return password.startsWith("<hidden") ? password : password.substring(0, Math.min(8, password.length()));
 	}
 
 	private static void json(Setup setup, Verdict verdict) {

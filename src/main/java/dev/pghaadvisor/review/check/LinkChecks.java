@@ -1,11 +1,13 @@
 package dev.pghaadvisor.review.check;
 
 import java.util.List;
+import java.util.function.BiFunction;
 
 import dev.pghaadvisor.review.config.CheckScript;
 import dev.pghaadvisor.review.config.HaproxyFile;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.path.Link;
 
 /** The checks that only report the links of {@link Wiring}. */
 final class LinkChecks {
@@ -28,8 +30,14 @@ final class LinkChecks {
 					"<database> = host=<an address that listens> port=<its port>"),
 			check("vip-check-cannot-pass", Remedy.KEEPALIVED, KEEPALIVED, Need.SCRIPT, ""),
 			check("hba-clients-rejected", Remedy.ACCESS_RULES, PostgresChecks.MANUAL + "auth-pg-hba-conf.html",
-					Need.HBA,
-					"# Before any reject rule:\n- host <database> <user> <each proxy host or client subnet> scram-sha-256"),
+					Need.HBA, MissingRules::application),
+			check("patroni-login-fails", Remedy.ACCESS_RULES, ConfigCheck.PATRONI + "patroni/postgresql/config.py",
+					Need.HBA, MissingRules::patroni),
+			check("postgresql-tls-off", Remedy.IN_PLACE, PostgresChecks.MANUAL + "ssl-tcp.html", Need.HBA,
+					(setup, link) -> link.caller().text().contains("=")
+							? "ssl = on\nssl_cert_file = '<certificate>'\nssl_key_file = '<key>'"
+							: Level.PARAMETERS
+								.write("ssl: \"on\"\n    ssl_cert_file: <certificate>\n    ssl_key_file: <key>")),
 			check("replication-login-fails", Remedy.LOCAL, PATRONI, Need.ALL_PATRONI, ""),
 			check("address-conflict", Remedy.RESTART, PATRONI, Need.PATRONI, ""),
 			check("dcs-unreachable", Remedy.LOCAL, PATRONI, Need.PATRONI, ""),
@@ -45,8 +53,14 @@ final class LinkChecks {
 	 * @param need the input without which there is no link to follow
 	 */
 	private static ConfigCheck check(String id, Remedy remedy, String source, Need need, String corrected) {
+		return check(id, remedy, source, need, (setup, link) -> link.why().equals("weight")
+				? link.listener().shown().replaceFirst("weight\\s+0", "weight 1") : corrected);
+	}
+
+	private static ConfigCheck check(String id, Remedy remedy, String source, Need need,
+			BiFunction<Setup, Link, String> correction) {
 		return new ConfigCheck(id, Severity.OUTAGE, Impact.NO_WRITES, remedy, source, (setup, verdict) -> {
-			verdict.follow(corrected);
+			verdict.follow((link) -> correction.apply(setup, link));
 			if (verdict.wiring().of(id).isEmpty() && verdict.given(isSent(need, setup), need)) {
 				verdict.skip();
 			}

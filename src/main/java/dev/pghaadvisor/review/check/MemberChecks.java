@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.Majority;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
@@ -61,7 +62,10 @@ final class MemberChecks {
 		if (!verdict.given(files.size() > 1, Need.ALL_PATRONI)) {
 			return;
 		}
-		PatroniFile first = files.get(0);
+		PatroniFile first = Majority
+			.of(files.stream().filter((file) -> file.isWhole() == files.get(0).isWhole()).toList(),
+					(file) -> List.of(file.at("scope").text(), file.namespace(), file.at("etcd3").isSet()))
+			.orElseThrow();
 		for (PatroniFile file : files) {
 			if (differ(first.at("scope").text(), file.at("scope").text())) {
 				verdict.found(file.at("scope").line(), first.at("scope").line().shown());
@@ -105,7 +109,7 @@ final class MemberChecks {
 		List<Entry> logins = setup.patroni().stream().flatMap((file) -> file.logins().stream()).toList();
 		for (Entry login : verdict.given(logins, Need.PASSWORDS)) {
 			Entry password = login.at("password");
-			if (password.text().equals(SamplePasswords.MARK)
+			if (password.text().startsWith(SamplePasswords.MARK)
 					|| (verdict.given(!password.text().matches("[<$].*"), Need.PASSWORDS)
 							&& (SamplePasswords.ALL.contains(password.word())
 									|| password.text().equals(login.at("username").text())))) {

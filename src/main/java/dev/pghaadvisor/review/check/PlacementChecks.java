@@ -45,7 +45,13 @@ final class PlacementChecks {
 	}
 
 	private static void invalid(Setup setup, Verdict verdict) {
-		setup.broken().forEach((line) -> verdict.found(line, "<setting>: <value>"));
+		// A paste can have been damaged on its way here.
+		long files = setup.broken().stream().filter(Line::isFromFile).count();
+		Impact impact = (files > 1 && Math.max(setup.size() - files, setup.patroni().size()) < 2) ? Impact.NO_WRITES
+				: Impact.DOUBT;
+		setup.broken()
+			.forEach((line) -> verdict.found(Severity.OUTAGE, impact, line,
+					line.text().contains(" …") ? "<setting>: <value>" : ""));
 		verdict.given(!setup.patroni().isEmpty() || setup.shared().live(), Need.PATRONI);
 		Stream.concat(Stream.of(setup.shared().root()), setup.patroni().stream().map(PatroniFile::root))
 			.map((root) -> root.at("postgresql/parameters"))

@@ -49,7 +49,8 @@ final class PostgresChecks {
 			for (String name : List.of("fsync", "full_page_writes", "synchronous_commit")) {
 				Entry setting = setup.postgresql(file, "parameters/" + name);
 				if (setting.isOff()) {
-					verdict.found(setting.line(), Level.PARAMETERS.write(name + ": \"on\""));
+					verdict.found(setting.line(), setting.line().text().contains("=") ? name + " = on"
+							: Level.PARAMETERS.write(name + ": \"on\""));
 					verdict.repair(() -> PatroniEdits.postgresql(setup, file, "parameters/" + name, "on"));
 				}
 			}

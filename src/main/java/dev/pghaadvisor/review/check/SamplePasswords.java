@@ -11,8 +11,10 @@ public final class SamplePasswords {
 			"replicator", "secret", "123456", "12345678", "postgres123", "password123", "admin123",
 			"postgres_password");
 
-	/** What the browser and {@code collect.sh} send in place of one of them. */
-	static final String MARK = "<hidden-sample>";
+	/**
+	 * The start of what the browser and {@code collect.sh} send in place of one of them.
+	 */
+	static final String MARK = "<hidden-sample";
 
 	private SamplePasswords() {
 	}

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.MemberList;
 import dev.pghaadvisor.review.config.Need;
-import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Shared;
 import dev.pghaadvisor.review.paste.Line;
@@ -37,15 +37,10 @@ final class StateChecks {
 
 	private static void candidates(Setup setup, Verdict verdict) {
 		Optional<MemberList> list = setup.list().filter((table) -> !table.fragment() && !table.rows().isEmpty());
-		List<PatroniFile> tagged = setup.patroni().stream().filter((file) -> !file.isPromotable()).toList();
-		int size = Math.max(setup.size(), setup.members().size());
-		// The leader is one of the members without the tag.
-		if (list.isEmpty() && !tagged.isEmpty() && size > 1 && size
-				- setup.members().stream().filter((member) -> !member.promotable()).count() < ((setup.size() > 0) ? 2
-						: 1)) {
-			tagged.forEach((file) -> verdict
-				.found(file.at("tags/nofailover").or(file.at("tags/failover_priority")).line(), "nofailover: false"));
-		}
+		verdict.follow((link) -> Stream
+			.of("nofailover: false", "nostream: false", "nosync: false", "failover_priority: 1", "sync_priority: 1")
+			.filter((tag) -> link.caller().text().contains(tag.split(":", 2)[0]))
+			.collect(Collectors.joining("\n")));
 		if (!verdict.given(list.isPresent(), Need.LIST)) {
 			return;
 		}

@@ -1,9 +1,10 @@
 package dev.pghaadvisor.review.check;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
@@ -11,6 +12,8 @@ import dev.pghaadvisor.review.config.EtcdFile;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.path.Link;
+import dev.pghaadvisor.review.path.Link.Program;
 
 /**
  * Finds values that a program refuses. It doesn't replace the programs' own validators.
@@ -20,9 +23,6 @@ final class ValueChecks {
 	/** Patroni ignores lower values (config.py, CMDLINE_OPTIONS). */
 	private static final Map<String, Integer> MINIMUMS = new TreeMap<>(Map.of("max_connections", 25, "max_wal_senders",
 			3, "max_replication_slots", 4, "max_worker_processes", 2, "max_locks_per_transaction", 32));
-
-	/** etcd's limit for the election timeout, in milliseconds. */
-	private static final int LONGEST_ELECTION = 50_000;
 
 	static final List<ConfigCheck> ALL = List.of(new ConfigCheck("config-rejected", Severity.OUTAGE, Impact.DOUBT,
 			Remedy.RESTART, ConfigCheck.PATRONI + "docs/patroni_configuration.rst", ValueChecks::rejected));
@@ -35,19 +35,14 @@ final class ValueChecks {
 		setup.companions()
 			.oddSpaces()
 			.forEach((line) -> verdict.found(line, "# Replace the no-break spaces:\nsed -i 's/\\xc2\\xa0/ /g' <file>"));
-		setup.haproxy()
-			.stream()
-			.filter((file) -> !file.fragment())
-			.flatMap((file) -> file.dangling().stream())
-			.forEach((line) -> verdict.found(line,
-					"# Add the section that this line names, then run:\nhaproxy -c -f <file>"));
+		verdict.follow((link) -> corrected(setup, link));
 		setup.companions()
 			.unfinished()
 			.stream()
 			.filter((line) -> !setup.versions().isBefore("haproxy", 2, 3))
 			.forEach((line) -> verdict.found(line,
 					"# HAProxy refuses a file without a final line break:\necho >><file>"));
-		setup.etcd().forEach((file) -> etcd(file, verdict));
+
 		setup.patroni()
 			.stream()
 			.flatMap((file) -> file.container().stream())
@@ -78,15 +73,33 @@ final class ValueChecks {
 		}
 	}
 
-	private static void etcd(EtcdFile file, Verdict verdict) {
-		Entry election = file.at("election-timeout");
-		Entry heartbeat = file.at("heartbeat-interval");
-		boolean known = Stream.of(election, heartbeat)
-			.allMatch((timer) -> timer.isSet() ? timer.number(-1) >= 0 : file.isWhole());
-		if (known && (election.number(1000) < 5 * heartbeat.number(100) || election.number(0) > LONGEST_ELECTION)) {
-			verdict.found(election.or(heartbeat).line(),
-					"election-timeout: <at least 5 times heartbeat-interval, and at most 50000>");
-		}
+	private static String corrected(Setup setup, Link link) {
+		String line = link.caller().shown();
+		String corrected = switch (link.why()) {
+			case "mask" -> line.replaceFirst("(\\s[\\d.]{7,})(?=\\s)", "$1/32")
+				.replaceFirst("(\\s\\w*:\\w*:[\\w:]*)(?=\\s)", "$1/128");
+			case "listen-url" -> line.replaceAll("://(?!localhost)[a-zA-Z][\\w.-]*", "://<this host's IP address>");
+			case "timers" -> setup.etcd()
+				.stream()
+				.filter((file) -> file.settings().line().file().equals(link.caller().file()))
+				.findFirst()
+				.map(ValueChecks::timers)
+				.orElse("");
+			default -> (link.program() == Program.POSTGRESQL)
+					? Pattern.compile("(?i)(?<=\\d) ?([kmgt])i?b?\\b")
+						.matcher(line)
+						.replaceFirst((unit) -> line.matches(".*(mem|buffers|size).*")
+								? unit.group(1).toUpperCase(Locale.ROOT).replace('K', 'k') + "B" : unit.group())
+					: line.replaceFirst("on-marked-down \\S+", "on-marked-down shutdown-sessions");
+		};
+		return (corrected.equals(line) || line.contains("…")) ? "" : corrected;
+	}
+
+	/** Keeps the election timeout if it can, because that decides the outage. */
+	private static String timers(EtcdFile file) {
+		long election = Math.max(1000, Math.min(50_000, file.at("election-timeout").number(1000)));
+		return EtcdChecks.write(file, "heartbeat-interval", String.valueOf(election / 10)) + "\n"
+				+ EtcdChecks.write(file, "election-timeout", String.valueOf(election));
 	}
 
 }

@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Need;
+import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.edit.Change;
 import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.review.paste.Upload;
@@ -92,6 +94,10 @@ public final class Verdict {
 	 * @return the faulty links
 	 */
 	List<Link> follow(String corrected) {
+		return follow((link) -> corrected);
+	}
+
+	List<Link> follow(Function<Link, String> correction) {
 		List<Link> links = this.wiring.of(this.check.id());
 		links.stream().filter((link) -> !link.isFaulty()).forEach((link) -> link.need().ifPresent(this::needs));
 		List<Link> faults = links.stream()
@@ -104,7 +110,7 @@ public final class Verdict {
 					: (link.state() == State.BROKEN) ? Impact.NO_WRITES : Impact.DOUBT;
 			add(line,
 					new Place((this.check.severity() == Severity.HYGIENE) ? Severity.OUTAGE : this.check.severity(),
-							impact, line.file(), line.number(), line.shown(), corrected, link.reason(),
+							impact, line.file(), line.number(), line.shown(), correction.apply(link), link.reason(),
 							link.lines().stream().skip(1).map(Quote::of).toList()));
 		}
 		return faults;
@@ -178,6 +184,13 @@ public final class Verdict {
 
 	public boolean applies() {
 		return this.applies || isFound() || !this.needs.isEmpty();
+	}
+
+	/** Stops asking for files that were sent. */
+	void settle(Setup setup) {
+		List<Need> open = this.needs.stream().map((need) -> need.given(setup)).toList();
+		this.needs.clear();
+		this.needs.addAll(open);
 	}
 
 	void needs(Need need) {

@@ -25,6 +25,7 @@ final class VipManagerChecks {
 	}
 
 	private static void mismatch(Setup setup, Verdict verdict) {
+		verdict.follow((link) -> link.listener().shown());
 		Set<String> hosts = setup.databaseHosts();
 		Set<String> values = new HashSet<>();
 		for (VipManager manager : verdict.given(setup.companions().vipManagers(), Need.VIP_MANAGER)) {

@@ -14,11 +14,14 @@ public record Block(Directive directive, List<Block> children) {
 
 	private static final Block ABSENT = new Block(Directive.ABSENT, List.of());
 
-	/** Reads a file. Braces can be on any line, and missing ones are tolerated. */
+	/**
+	 * Reads a file. Braces can be on any line. One without a partner becomes a statement
+	 * at the top.
+	 */
 	static Block parse(Passage passage) {
 		Block root = new Block(new Directive(passage.first(), List.of("")), new ArrayList<>());
 		Deque<Block> open = new ArrayDeque<>(List.of(root));
-		for (Line line : passage.code()) {
+		for (Line line : passage.statements()) {
 			List<String> statement = new ArrayList<>();
 			for (String word : Directive.of(line, "#!").words()) {
 				boolean opens = word.endsWith("{");
@@ -34,11 +37,21 @@ public record Block(Directive directive, List<Block> children) {
 					else if (!opens && open.size() > 1) {
 						open.pop();
 					}
+					else if (!passage.fragment()) {
+						root.unpaired(line);
+					}
 				}
 			}
 			add(statement, line, open, root);
 		}
+		if (open.size() > 1 && !passage.fragment()) {
+			root.unpaired(open.element().directive.line());
+		}
 		return root;
+	}
+
+	private void unpaired(Line line) {
+		this.children.add(new Block(new Directive(line, List.of("{")), new ArrayList<>()));
 	}
 
 	private static void add(List<String> words, Line line, Deque<Block> open, Block root) {
@@ -46,6 +59,9 @@ public record Block(Directive directive, List<Block> children) {
 			return;
 		}
 		if (Set.of("vrrp_instance", "vrrp_script").contains(words.get(0))) {
+			if (open.size() > 1) {
+				root.unpaired(open.element().directive.line());
+			}
 			open.clear();
 			open.push(root);
 		}

@@ -1,8 +1,10 @@
 package dev.pghaadvisor.review.config;
 
 import java.net.URL;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -10,16 +12,22 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.paste.Line;
+import dev.pghaadvisor.review.paste.Upload;
 
 /**
  * What a Keepalived check tests, judged by common patterns. It is never run.
  *
  * @param line the line that shows it
  * @param role the role that the script looks for in Patroni's JSON, or empty
+ * @param code its lines, or none if it wasn't sent
  */
-public record CheckScript(Tests tests, Line line, String role) {
+public record CheckScript(Tests tests, Line line, String role, List<Line> code) {
+
+	private static final Pattern CONSTANT = Pattern
+		.compile("(?:export |readonly )?(\\w+)=([\"']?)((?:[\\w./:${}<>-]|[(]hostname[ a-z-]*[)]){1,200}+)\\2");
 
 	private static final Pattern URL = Pattern
 		.compile(":(?:\\d{2,5}|\\$\\{?\\w{1,40}\\}?)(/[\\w-]{0,40})?(?![\\w.:/-])");
@@ -66,14 +74,16 @@ public record CheckScript(Tests tests, Line line, String role) {
 		Line request = code.stream()
 			.filter((line) -> line.text().matches(".*\\b(curl|wget)\\b.*"))
 			.findFirst()
+			.map((line) -> withConstants(line, code))
 			.orElse(Line.NONE);
 		Line first = code.get(0);
+		text = Service.expand(text, constants(code));
 		if (STOPS.matcher(text).find() || text.contains("pg_is_in_recovery") || text.contains("patronictl")) {
-			return new CheckScript(Tests.UNKNOWN, first, "");
+			return new CheckScript(Tests.UNKNOWN, first, "", code);
 		}
 		if (request == Line.NONE) {
 			return new CheckScript(PROXY.matcher(text).find() ? Tests.PROXY
-					: PROCESS.matcher(text).find() ? Tests.ANY_MEMBER : Tests.UNKNOWN, first, "");
+					: PROCESS.matcher(text).find() ? Tests.ANY_MEMBER : Tests.UNKNOWN, first, "", code);
 		}
 		boolean status = FAILS_ON_STATUS.matcher(request.text()).find() || text.contains("http_code")
 				|| text.contains("200");
@@ -85,25 +95,62 @@ public record CheckScript(Tests tests, Line line, String role) {
 		if (!(status && paths.equals(Set.of(RestPath.LEADER)) && !text.matches("(?s).*[.\"]role\\b.*"))
 				&& text.toLowerCase(Locale.ROOT).contains("role") && role.find()) {
 			boolean both = ROLE.matcher(text).results().map((one) -> one.group(1)).distinct().count() > 1;
-			return new CheckScript(Tests.ROLE_IN_JSON, request, both ? "" : role.group(1));
+			return new CheckScript(Tests.ROLE_IN_JSON, request, both ? "" : role.group(1), code);
 		}
 		if (PROXY.matcher(text).find() || paths.isEmpty()) {
-			return new CheckScript(PROXY.matcher(text).find() ? Tests.PROXY : Tests.UNKNOWN, request, "");
+			return new CheckScript(PROXY.matcher(text).find() ? Tests.PROXY : Tests.UNKNOWN, request, "", code);
 		}
 		if (VARIABLE_PATH.matcher(text).find() && !text.matches("(?s).*/(primary|leader|master)\\b.*")) {
-			return new CheckScript(Tests.UNKNOWN, request, "");
+			return new CheckScript(Tests.UNKNOWN, request, "", code);
 		}
 		if (IGNORES_RESULT.matcher(text).find() && !CAN_FAIL.matcher(text).find()) {
-			return new CheckScript(Tests.NOTHING, request, "");
+			return new CheckScript(Tests.NOTHING, request, "", code);
 		}
 		if (!status) {
-			return new CheckScript(TESTS_RESULT.matcher(text).find() ? Tests.UNKNOWN : Tests.ANSWER, request, "");
+			return new CheckScript(TESTS_RESULT.matcher(text).find() ? Tests.UNKNOWN : Tests.ANSWER, request, "", code);
 		}
 		Tests tests = paths.contains(RestPath.REPLICA) || text.contains("/read-only") ? Tests.REPLICA
 				: paths.contains(RestPath.LEADER) ? Tests.LEADER
 						: (paths.contains(RestPath.EVERY_MEMBER) && text.contains(":8008")) ? Tests.ANY_MEMBER
 								: Tests.UNKNOWN;
-		return new CheckScript(tests, request, "");
+		return new CheckScript(tests, request, "", code);
+	}
+
+	/** The variables that get one fixed value. */
+	private static Map<String, Entry> constants(List<Line> code) {
+		Map<String, Entry> all = new HashMap<>();
+		code.stream().limit(Upload.MAX_FILES).forEach((line) -> {
+			Matcher constant = CONSTANT.matcher(command(line));
+			if (constant.matches()) {
+				all.merge(constant.group(1), Entry.of(line, Service.expand(constant.group(3), all)),
+						(earlier, later) -> Entry.ABSENT);
+			}
+		});
+		return all;
+	}
+
+	/** Only fills in the arguments, because a quote never shows them. */
+	private static Line withConstants(Line request, List<Line> code) {
+		String[] parts = request.text().split("(?<=\\b(?:curl|wget)\\b)", 2);
+		return (parts.length < 2 || !parts[1].contains("$")) ? request
+				: request.with(parts[0] + Service.expand(parts[1], constants(code)));
+	}
+
+	private static String command(Line line) {
+		return line.text().split("\\s#", 2)[0].strip()
+			.replaceFirst("^script\\s+|^vrrp_script.*?\\sscript\\s+(\"[^\"]*\").*", "$1");
+	}
+
+	/** The commands, with the constants filled in. */
+	public String text() {
+		return (this.code.size() > Upload.MAX_FILES) ? "" : text(this.code.toArray(Line[]::new));
+	}
+
+	public String text(Line... lines) {
+		return Service.expand(Stream.of(lines)
+			.map(CheckScript::command)
+			.filter((command) -> !CONSTANT.matcher(command).matches())
+			.collect(Collectors.joining("\n")), constants(this.code));
 	}
 
 	/** A request to HAProxy fails when HAProxy is down, whatever status it accepts. */
@@ -114,7 +161,7 @@ public record CheckScript(Tests tests, Line line, String role) {
 		Tests unanswered = (port.isEmpty() || port.equals("8008") || path() != RestPath.NOBODY) ? Tests.NOTHING
 				: Tests.UNKNOWN;
 		return new CheckScript(proxy ? Tests.PROXY : (this.tests == Tests.ANSWER) ? unanswered : this.tests, this.line,
-				this.role);
+				this.role, this.code);
 	}
 
 	private Optional<MatchResult> url() {

@@ -26,7 +26,7 @@ public record Companions(List<HbaFile> hba, List<IniFile> ini, List<VipManager> 
 		static HbaFile parse(Passage passage) {
 			return new HbaFile(
 					new Entry(passage.first(), "", false, Map.of(),
-							passage.code().stream().map((line) -> Entry.of(line, line.text())).toList()),
+							passage.statements().stream().map((line) -> Entry.of(line, line.text())).toList()),
 					passage.fragment() || isSnippet(passage)
 							|| passage.code().stream().anyMatch((line) -> line.text().startsWith("include")));
 		}

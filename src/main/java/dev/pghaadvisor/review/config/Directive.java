@@ -33,7 +33,7 @@ public record Directive(Line line, List<String> words) {
 			if (quote != 0 ? next == quote : next == '"' || next == '\'') {
 				quote = (quote != 0) ? 0 : next;
 			}
-			else if (quote == 0 && word.isEmpty() && comments.indexOf(next) >= 0) {
+			else if (quote == 0 && (word.isEmpty() || comments.equals("#")) && comments.indexOf(next) >= 0) {
 				break;
 			}
 			else if (quote != 0 || !Character.isWhitespace(next)) {
@@ -52,6 +52,12 @@ public record Directive(Line line, List<String> words) {
 
 	public boolean isPresent() {
 		return !this.words.isEmpty();
+	}
+
+	public boolean hasOpenQuote() {
+		return (this.line.text().contains("\"") || this.line.text().contains("'")) && this.line.text()
+			.replaceAll("\\\\.|\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*+'|(?:#|\\s!).*", "")
+			.matches(".*[\"'].*");
 	}
 
 	public Directive or(Directive other) {

@@ -86,7 +86,18 @@ public record Entry(Line line, String text, boolean quoted, Map<String, Entry> m
 	/** Returns whether both have a value, neither is hidden, and they differ. */
 	public boolean contradicts(Entry other) {
 		return !this.text.equals(other.text)
-				&& Stream.of(this.text, other.text).noneMatch((one) -> one.isEmpty() || one.matches("(?s)[<$*{%].*"));
+				&& Stream.of(this.text, other.text).noneMatch((one) -> one.isEmpty() || isPlaceholder(one));
+	}
+
+	/** Returns whether placeholders leave it open that both values are the same. */
+	public boolean mightDifferFrom(Entry other) {
+		return !this.line.equals(other.line) && isSet() && other.isSet()
+				&& (!this.text.equals(other.text) || this.text.matches("<hidden(-sample)?>|[*]+"));
+	}
+
+	/** The browser numbers the secrets that it hides, so those can be compared. */
+	public static boolean isPlaceholder(String text) {
+		return text.matches("(?s)(?!<hidden(-sample)?-\\d+>)<.*>|[*]+|[$][A-Z_\\d]+|[$][{(].*|[{].*[}]|%.*%");
 	}
 
 	/** A copy with the other's values on top, at every level. */

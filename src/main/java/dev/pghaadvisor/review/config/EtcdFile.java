@@ -54,11 +54,20 @@ public record EtcdFile(Entry settings, boolean fragment, boolean yaml, Optional<
 				.orElse("true");
 			settings.put(flag(found.group(1)), Entry.of(line.with(found.group()), value));
 		});
+		// The hidden end of a command can hold more flags.
+		if (line.isCut() && line.text().contains("--")
+				&& !line.text().strip().matches("--initial-cluster-token\\W+hidden\\W+")) {
+			settings.put("hidden", Entry.of(line.with("--"), ""));
+		}
 	}
 
 	static EtcdFile parse(Passage passage) {
 		Map<String, Entry> settings = new LinkedHashMap<>();
-		passage.code().forEach((line) -> read(line, settings));
+		passage.code()
+			.stream()
+			.filter((line) -> !line.text().matches("Exec(StartP|Stop|Reload).*"))
+			.map((line) -> line.with(line.text().split("\\s#", 2)[0]))
+			.forEach((line) -> read(line, settings));
 		// A unit can keep further settings in another file.
 		boolean elsewhere = passage.code().stream().anyMatch((line) -> line.text().startsWith("EnvironmentFile="));
 		return new EtcdFile(new Entry(passage.first(), "", false, settings, List.of()), passage.fragment() || elsewhere,
@@ -71,7 +80,7 @@ public record EtcdFile(Entry settings, boolean fragment, boolean yaml, Optional<
 
 	/** Returns whether an absent setting really is absent. */
 	public boolean isWhole() {
-		return !this.fragment && at("listen-client-urls").isSet();
+		return !this.fragment && !at("hidden").isPresent() && at("listen-client-urls").isSet();
 	}
 
 	/** The entries of {@code initial-cluster}, each as name=URL. */

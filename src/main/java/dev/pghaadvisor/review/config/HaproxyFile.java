@@ -52,7 +52,7 @@ public record HaproxyFile(Proxy global, List<Proxy> proxies, List<Line> dangling
 		Proxy current = global;
 		Set<String> resolvers = new HashSet<>(Set.of("default"));
 		List<Directive> targets = new ArrayList<>();
-		for (Line line : passage.code()) {
+		for (Line line : passage.statements()) {
 			Directive directive = Directive.of(line, "#");
 			String keyword = directive.word(0);
 			if (keyword.equals("defaults")) {
@@ -81,6 +81,7 @@ public record HaproxyFile(Proxy global, List<Proxy> proxies, List<Line> dangling
 			else {
 				current.add(directive);
 			}
+			current.statements().add(directive);
 		}
 		routes.forEach((frontend, names) -> names.stream()
 			.map(backends::get)

@@ -8,15 +8,20 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.review.paste.Line;
 
 /**
- * A rule in {@code pg_hba} for connections over the network.
+ * A rule in {@code pg_hba}.
  *
  * @param prefix the length of the address's prefix, or -1 for a name
  */
 public record HbaLine(Line line, String type, List<String> databases, List<String> users, Address address, int prefix,
 		String method, boolean hasOptions) {
 
+	/** The rules for connections over the network. */
 	public static List<HbaLine> of(Entry source) {
-		return source.list().stream().flatMap((entry) -> parse(entry).stream()).toList();
+		return all(source).filter((rule) -> !rule.type.equals("local")).toList();
+	}
+
+	public static Stream<HbaLine> all(Entry source) {
+		return source.list().stream().flatMap((entry) -> parse(entry).stream());
 	}
 
 	/**
@@ -45,7 +50,11 @@ public record HbaLine(Line line, String type, List<String> databases, List<Strin
 	}
 
 	private static Optional<HbaLine> parse(Entry entry) {
-		Directive rule = Directive.of(entry.line().with(entry.text()), "#");
+		Directive rule = Directive.of(entry.line().with(entry.text().replaceAll(",\\s+", ",")), "#");
+		if (rule.word(0).equals("local")) {
+			return Optional.of(new HbaLine(entry.line(), "local", List.of(rule.word(1).split(",")),
+					List.of(rule.word(2).split(",")), Address.of(""), 0, rule.word(3), rule.words().size() > 4));
+		}
 		if (!rule.word(0).startsWith("host") || rule.words().size() < 5) {
 			return Optional.empty();
 		}
@@ -73,9 +82,18 @@ public record HbaLine(Line line, String type, List<String> databases, List<Strin
 
 	/** The database {@code all} doesn't include replication. */
 	public boolean isForReplication(String user) {
-		return this.databases.contains("replication")
-				&& (user.isEmpty() || Address.isPlaceholder(user) || this.users.stream()
-					.anyMatch((one) -> one.equals("all") || one.equals(user) || one.matches("[+@/<$].*")));
+		return this.databases.contains("replication") && isForUser(user);
+	}
+
+	public boolean isFor(String database, String user) {
+		return isForUser(user) && this.databases.stream()
+			.anyMatch((one) -> one.equals("all") || one.equals(database)
+					|| (one.matches("same(user|role)") && database.equals(user)));
+	}
+
+	private boolean isForUser(String user) {
+		return user.isEmpty() || Address.isPlaceholder(user) || this.users.stream()
+			.anyMatch((one) -> one.equals("all") || one.equals(user) || one.matches("[+@/<$].*"));
 	}
 
 	/** Returns whether the rule covers an IPv4 address, or empty if a name hides it. */

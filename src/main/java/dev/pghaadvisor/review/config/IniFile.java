@@ -22,7 +22,7 @@ public record IniFile(Passage.Kind kind, String hint, Entry root, boolean fragme
 	static IniFile parse(Passage passage) {
 		Map<String, Entry> top = new LinkedHashMap<>();
 		Map<String, Entry> section = top;
-		for (Line line : passage.code()) {
+		for (Line line : passage.statements()) {
 			String text = line.text().strip();
 			Matcher setting = SETTING.matcher(text);
 			if (text.startsWith("[") && text.contains("]")) {
@@ -32,6 +32,10 @@ public record IniFile(Passage.Kind kind, String hint, Entry root, boolean fragme
 			else if (setting.lookingAt()) {
 				section.put(setting.group(1).toLowerCase(Locale.ROOT),
 						Entry.of(line, Objects.toString(setting.group(2), setting.group(3)).strip()));
+			}
+			else if (passage.kind() == Passage.Kind.POSTGRESQL) {
+				// PostgreSQL refuses a line without a name.
+				top.putIfAbsent("", Entry.of(line, ""));
 			}
 		}
 		return new IniFile(passage.kind(), passage.hint(), Entry.of(passage.first(), top), passage.fragment());

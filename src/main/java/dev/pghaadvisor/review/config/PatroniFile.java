@@ -87,6 +87,13 @@ public record PatroniFile(Entry root, boolean fragment, Optional<Service> contai
 			.of(at("postgresql/connect_address").or(at("restapi/connect_address")).or(at("postgresql/listen")).text());
 	}
 
+	/** The address on which Patroni reaches its own server over TCP. */
+	public Address localAddress() {
+		List<Address> binds = at("postgresql/listen").addresses();
+		return (binds.isEmpty() || binds.stream().anyMatch((bind) -> bind.isWildcard() || bind.isLoopback()))
+				? Address.of("127.0.0.1") : binds.get(0);
+	}
+
 	public boolean isStandbyCluster() {
 		return at("bootstrap/dcs/standby_cluster").isSet();
 	}
@@ -98,9 +105,19 @@ public record PatroniFile(Entry root, boolean fragment, Optional<Service> contai
 	}
 
 	public boolean isPromotable() {
-		Entry tag = at("tags/nofailover");
+		return !barring("nofailover", "failover_priority").isPresent();
+	}
+
+	/** The tag that keeps the member from being a synchronous standby, if any. */
+	public Entry noSync() {
+		return at("tags/nostream").isOn() ? at("tags/nostream") : barring("nosync", "sync_priority");
+	}
+
+	private Entry barring(String name, String priority) {
+		Entry tag = at("tags/" + name);
 		// Patroni applies Python's bool(), so the quoted "false" is true (tags.py).
-		return tag.isSet() ? tag.isOff() && !tag.quoted() : at("tags/failover_priority").number(1) > 0;
+		boolean allowed = tag.isSet() ? tag.isOff() && !tag.quoted() : at("tags/" + priority).number(1) > 0;
+		return allowed ? Entry.ABSENT : tag.or(at("tags/" + priority));
 	}
 
 	/** The logins in the file, each with {@code username} and {@code password}. */

@@ -18,8 +18,7 @@ import dev.pghaadvisor.review.paste.Passage;
  */
 public record PgBouncerFile(Entry settings, Map<String, Entry> databases, boolean fragment) {
 
-	private static final Pattern PARAMETER = Pattern
-		.compile("\\b(host|port|pool_size|max_db_connections)\\s{0,3}=\\s{0,3}'?([^\\s']*)");
+	private static final Pattern PARAMETER = Pattern.compile("\\b(\\w++)\\s{0,3}=\\s{0,3}'?((?<=')[^']*+|[^\\s']*+)");
 
 	static PgBouncerFile parse(Passage passage) {
 		Map<String, Entry> settings = new HashMap<>();

@@ -23,7 +23,7 @@ public final class Proxy {
 	private static final Set<String> CHECK_TYPES = Set.of("httpchk", "tcp-check", "pgsql-check", "external-check");
 
 	private static final Set<String> VALUES = Set.of("port", "inter", "fastinter", "downinter", "fall", "rise",
-			"maxconn", "on-marked-down", "crt", "track", "addr", "resolvers");
+			"maxconn", "on-marked-down", "crt", "track", "addr", "resolvers", "weight", "verify", "ca-file");
 
 	private static final Set<String> FLAGS = Set.of("check", "check-ssl", "ssl", "backup", "agent-check", "disabled",
 			"send-proxy", "send-proxy-v2");
@@ -43,6 +43,8 @@ public final class Proxy {
 	private final Map<String, Directive> serverDefaults;
 
 	private final List<Directive> binds = new ArrayList<>();
+
+	private final List<Directive> statements = new ArrayList<>();
 
 	private final List<Server> servers = new ArrayList<>();
 
@@ -159,6 +161,14 @@ public final class Proxy {
 		Directive own = this.directives.getOrDefault(keywords, Directive.ABSENT);
 		return (this.defaults != null) ? own.or(this.defaults.directives.getOrDefault(keywords, Directive.ABSENT))
 				: own;
+	}
+
+	public List<Directive> statements() {
+		return this.statements;
+	}
+
+	public @Nullable Proxy defaults() {
+		return this.defaults;
 	}
 
 	public boolean hasDefaults() {

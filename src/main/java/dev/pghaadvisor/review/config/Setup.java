@@ -51,10 +51,11 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 
 	/** The cluster's name, or empty if it's unknown or unusual. */
 	public String scope() {
-		return this.patroni.stream()
-			.map((file) -> file.at("scope").text())
-			.filter((scope) -> scope.matches("\\w[\\w.-]{0,60}"))
-			.findFirst()
+		return Majority
+			.of(this.patroni.stream()
+				.map((file) -> file.at("scope").text())
+				.filter((scope) -> scope.matches("\\w[\\w.-]{0,60}"))
+				.toList(), (scope) -> scope)
 			.orElse("");
 	}
 

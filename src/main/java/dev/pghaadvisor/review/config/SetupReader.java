@@ -2,6 +2,7 @@ package dev.pghaadvisor.review.config;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -298,8 +299,13 @@ public final class SetupReader {
 		if (!patronis || (passage.fragment() && assignment.isEmpty())) {
 			return skip("note.invalid", passage, problem);
 		}
-		this.unread.putIfAbsent(Topic.PATRONI, problem);
-		return added(passage, assignment.orElse(problem).keyOnly(), "patroni");
+		// The parser only stops at the key after a stray line.
+		Optional<Line> stray = passage.code()
+			.stream()
+			.filter((line) -> line.number() <= problem.number() && line.text().matches("[^\\s:\\]}{-][^:]*|\\s+[.]"))
+			.findFirst();
+		this.unread.putIfAbsent(Topic.PATRONI, stray.orElse(problem));
+		return added(passage, stray.or(() -> assignment).orElse(problem).keyOnly(), "patroni");
 	}
 
 	private static boolean hasAny(Entry root, YamlKeys kind) {
@@ -387,7 +393,13 @@ public final class SetupReader {
 			.anyMatch((line) -> line.text().matches("\\s*+export PATRONI_\\w+(ADDRESS|LISTEN|USERNAME|HOSTS)=.*"))) {
 			return skip("note.skipped", passage, passage.first());
 		}
-		return passage.code().isEmpty() ? "" : added(passage, CheckScript.of(passage.code()), "script");
+		// In a script, "!" negates a command and ";;" ends a branch.
+		List<Line> code = Stream
+			.concat(passage.statements().stream(),
+					passage.lines().stream().filter((line) -> line.text().matches("\\s*+(! [a-z/\\[].*|;;)")))
+			.sorted(Comparator.comparing(Line::number))
+			.toList();
+		return code.isEmpty() ? "" : added(passage, CheckScript.of(code), "script");
 	}
 
 	/**

@@ -31,7 +31,7 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 	private static final int OWNER = 255;
 
 	/** What {@code global_defs} sets for all instances. */
-	public record Globals(Directive strict, Directive version, Directive security, Directive user) {
+	public record Globals(Block root, Directive strict, Directive version, Directive security, Directive user) {
 	}
 
 	/**
@@ -63,11 +63,15 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 			group.items("group").forEach((name) -> groups.put(name, tracks));
 		}
 		boolean servers = root.has("virtual_server") || root.has("include");
-		Globals globals = new Globals(root.block("global_defs").get("vrrp_strict"),
+		Globals globals = new Globals(root, root.block("global_defs").get("vrrp_strict"),
 				root.block("global_defs").get("vrrp_version"), root.block("global_defs").get("enable_script_security"),
 				root.block("global_defs").get("script_user"));
 		List<VrrpInstance> instances = new ArrayList<>();
-		for (Block block : root.all("vrrp_instance")) {
+		// A misspelt keyword must not make the instance disappear.
+		for (Block block : root.children()
+			.stream()
+			.filter((one) -> one.directive().word(0).equals("vrrp_instance") || one.has("virtual_router_id"))
+			.toList()) {
 			List<Tracked> tracked = new ArrayList<>();
 			List<Line> undefined = new ArrayList<>();
 			for (Block item : block.block("track_script").children()) {
@@ -94,10 +98,13 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 		Directive command = script.get("script");
 		String text = command.words().stream().skip(1).collect(Collectors.joining(" "));
 		CheckScript inline = CheckScript.of(List.of(command.line()));
-		boolean isFile = text.matches("(\\S*sh )?\\S*[.](sh|py|bash)( .*)?")
+		boolean isFile = text.matches("(\\S*sh )?\\S*[.](sh|py|bash)( .*)?|\\S+(?<!pg_isready)")
 				|| inline.tests() == CheckScript.Tests.UNKNOWN;
-		CheckScript tests = isFile
-				? scripts.apply(text).orElse(new CheckScript(CheckScript.Tests.UNKNOWN, command.line(), "")) : inline;
+		CheckScript tests = isFile ? scripts.apply(text)
+			.orElse(new CheckScript(CheckScript.Tests.UNKNOWN, command.line(), "",
+					text.matches("(\\S*/)?(psql|curl|wget|nc|pgrep|pidof|killall|systemctl|(ba)?sh -c) .*")
+							? inline.code() : List.of()))
+				: inline;
 		int interval = count(script.get("interval"), 1);
 		return new Tracked(command, tests.beside(proxies), weight(script.get("weight")), script.get("weight").line(),
 				new KeepalivedTimers(1, interval, count(script.get("timeout"), interval), count(script.get("fall"), 1),
@@ -149,6 +156,10 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 			.filter(Address::isKnown)
 			.map(Address::host)
 			.collect(Collectors.toCollection(LinkedHashSet::new));
+	}
+
+	public boolean lacksScript() {
+		return this.tracked.stream().anyMatch((one) -> one.script().code().isEmpty());
 	}
 
 	public boolean tests(CheckScript.Tests what) {

@@ -23,6 +23,8 @@ public record Line(String file, int number, String text) {
 	private static final Pattern COMMAND = Pattern.compile(
 			"(?:command[\"']?\\s{0,9}[:=]|^script\\s)[\\s\"']{0,9}[\\w/.-]{0,80}[\"']?|\\b(?:curl|wget|psql)\\b|(?<=\\w)[?](?!lag=\\w{1,12}(?:\\s|$))");
 
+	private static final Pattern FILE = Pattern.compile("[.](?:cfg|conf|ya?ml)(?: \\(\\d+\\))?$");
+
 	private static final Pattern COMMENT = Pattern.compile("(^|\\s)[#;!]");
 
 	/** The line without its comment and without anything that might be a secret. */
@@ -39,6 +41,21 @@ public record Line(String file, int number, String text) {
 		return code.substring(0, end).stripTrailing() + ((end < code.length()) ? " …" : "");
 	}
 
+	/**
+	 * Returns whether {@code collect.sh} hid the end of the line, which can hold more
+	 * than the secret.
+	 */
+	public boolean isCut() {
+		return this.text.split("#", 2)[0].contains("<hidden>");
+	}
+
+	/**
+	 * Returns whether the line is from a config file, which has no sentences around it.
+	 */
+	public boolean isFromFile() {
+		return FILE.matcher(this.file).find();
+	}
+
 	public Line or(Line other) {
 		return (this.number > 0) ? this : other;
 	}
@@ -51,7 +68,7 @@ public record Line(String file, int number, String text) {
 	/** The same place, showing only a leading key. For lines that aren't understood. */
 	public Line keyOnly() {
 		Matcher key = Pattern.compile("\\s{0,80}([a-z_.]{1,40}3?) ?[:=]").matcher(this.text);
-		return with(key.lookingAt() ? key.group().strip() + " …" : "…");
+		return with(key.lookingAt() ? key.group().strip() + " …" : this.text.matches("\\s*+[.,]") ? this.text : "…");
 	}
 
 	/**

@@ -25,7 +25,7 @@ final class Markup {
 	private static final Pattern STARS = Pattern.compile("(?<=:) {1,9}[*]{2}.*");
 
 	private static final Pattern OMISSION = Pattern
-		.compile("(?i)(?:[#;] ?|- )?[(\\[<]? ?(?:[.]{1,40}|…|snip|snipped|omitted|truncated) ?[)\\]>]?");
+		.compile("(?i)(?:[#;] ?|- )?[(\\[<]? ?(?:[.]{2,40}|…|snip|snipped|omitted|truncated) ?[)\\]>]?");
 
 	private static final Map<String, String> REPLACED = Map.of("&nbsp;", " ", "\u00a0", " ", "&lt;", "<", "&gt;", ">",
 			"&quot;", "\"", "“", "\"", "”", "\"", "‘", "'", "’", "'", "│", "|");
@@ -43,6 +43,13 @@ final class Markup {
 			}
 			if (!text.isBlank()) {
 				lines.add(new Line(upload.name(), number, clean(text)));
+			}
+		}
+		// Dots below each other mark an omission, but a single one is a mistake.
+		for (int place = 1; place < lines.size(); place++) {
+			if (lines.get(place).text().strip().equals(".") && isOmission(lines.get(place - 1).text() + ".")) {
+				lines.set(place - 1, lines.get(place - 1).with("..."));
+				lines.set(place, lines.get(place).with("..."));
 			}
 		}
 		return lines;

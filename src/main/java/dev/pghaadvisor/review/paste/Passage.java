@@ -30,6 +30,12 @@ public record Passage(Kind kind, String hint, List<Line> lines, boolean fragment
 		return this.lines.stream().filter((line) -> Markup.isCode(line.text())).toList();
 	}
 
+	/** The code without the sentences and borders that follow a file in a paste. */
+	public List<Line> statements() {
+		return first().isFromFile() ? code()
+				: code().stream().filter((line) -> !Recogniser.isBetweenFiles(line.text())).toList();
+	}
+
 	/** The files in the YAML block that starts after a line. */
 	public List<Passage> nestedUnder(Line key) {
 		int depth = Markup.indentation(key.text());

@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -91,12 +92,39 @@ final class Recogniser {
 			// The first format has its services at the top.
 			return List.of(new Passage(Passage.Kind.COMPOSE, hint, block, false));
 		}
+		recogniser.kind = block.isEmpty() ? null : byName(block.get(0), texts);
 		block.forEach(recogniser::read);
 		if (recogniser.kind == null && recogniser.passages.isEmpty() && recogniser.isScript(texts)) {
 			recogniser.kind = Passage.Kind.SCRIPT;
 		}
 		recogniser.cut(recogniser.lines.size());
 		return recogniser.passages;
+	}
+
+	/** In a file of its own, the lines before the first recognised one count too. */
+	private static Passage.@Nullable Kind byName(Line first, List<String> texts) {
+		if (!first.isFromFile()) {
+			return null;
+		}
+		if (first.file().matches("(.*[/\\\\]|\\w+[-_.])?postgresql[-_\\d]*([.](auto|base))?[.]conf[ (\\d)]*")) {
+			return texts.stream().anyMatch((text) -> Markup.isCode(text) && text.contains("="))
+					? Passage.Kind.POSTGRESQL : null;
+		}
+		Recogniser probe = new Recogniser("");
+		return texts.stream()
+			.filter(Markup::isCode)
+			.takeWhile((text) -> !KEY.matcher(text).lookingAt())
+			.map(probe::starts)
+			.filter(Objects::nonNull)
+			.findFirst()
+			.filter(Set.of(Passage.Kind.HAPROXY, Passage.Kind.KEEPALIVED, Passage.Kind.HBA)::contains)
+			.orElse(null);
+	}
+
+	static boolean isBetweenFiles(String text) {
+		return text.startsWith("+") || text.startsWith("|") || text.startsWith("---") || text.startsWith("===")
+				|| (text.length() < LONGEST_START && (Character.isUpperCase(text.charAt(0)) || text.endsWith(":"))
+						&& PROSE.matcher(text).matches());
 	}
 
 	private boolean isScript(List<String> texts) {
@@ -123,7 +151,8 @@ final class Recogniser {
 			cut(this.lines.size());
 			return;
 		}
-		else if (isYaml() && !text.isEmpty() && text.length() < LONGEST_START && PROSE.matcher(text).matches()) {
+		else if (isYaml() && !text.isEmpty() && text.length() < LONGEST_START && PROSE.matcher(text).matches()
+				&& !line.isFromFile()) {
 			cut(this.lines.size());
 			this.hint = text;
 			return;
@@ -147,6 +176,7 @@ final class Recogniser {
 		if (nested || this.kind == Passage.Kind.SCRIPT) {
 			return null;
 		}
+
 		for (Map.Entry<Passage.Kind, Pattern> one : LINES.entrySet()) {
 			if (one.getValue().matcher(start).lookingAt()) {
 				return (this.kind == Passage.Kind.UNSUPPORTED) ? this.kind : one.getKey();
@@ -167,7 +197,9 @@ final class Recogniser {
 			case MEMBERS, SCRIPT -> "";
 			default -> text.replace("{", "").strip();
 		};
-		boolean repeatable = LINES.containsKey(starts) || name.startsWith("defaults") || name.startsWith("ExecStart=");
+		boolean repeatable = LINES.containsKey(starts) || name.startsWith("defaults") || name.startsWith("ExecStart=")
+				|| (starts == Passage.Kind.HAPROXY && !name.equals("global") && !this.lines.isEmpty()
+						&& this.lines.get(0).isFromFile());
 		if (starts != this.kind || (!repeatable && this.once.contains(name))) {
 			switchTo(starts);
 		}
@@ -231,7 +263,9 @@ final class Recogniser {
 	private void switchTo(Passage.Kind next) {
 		// An omission mark before the first key belongs to the file.
 		List<Line> marks = (this.kind != null) ? List.of()
-				: this.lines.stream().filter((line) -> Markup.isOmission(line.text()) || Template.isIn(line)).toList();
+				: this.lines.stream()
+					.filter((line) -> Markup.isOmission(line.text()) || Template.isIn(line) || line.text().equals("."))
+					.toList();
 		cut(this.lines.size());
 		this.lines.addAll(marks);
 		this.kind = next;

@@ -131,6 +131,10 @@ record Databases(Setup setup, Members members, Logins logins) {
 				if (!isProxied(target)) {
 					links.add(postgresql.accept(link, new Address(local.host(), target.port())));
 					links.add(this.logins.application(member, local));
+					// Nothing shows that the other members' poolers name their own hosts.
+					if (!target.isLoopback() && pooler.owner() != member && owner(pooler.file(), false).isEmpty()) {
+						links.add(link.as(Program.POSTGRESQL, "pgbouncer-fixed-host").unknown(Need.POOLER_HOST));
+					}
 				}
 			}
 			else if (this.members.at(target).isPresent() && !isProxied(target)) {

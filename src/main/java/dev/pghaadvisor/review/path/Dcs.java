@@ -25,6 +25,7 @@ import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.review.path.Link.Lane;
 import dev.pghaadvisor.review.path.Link.Program;
 import dev.pghaadvisor.review.path.Link.State;
+import dev.pghaadvisor.review.syntax.EtcdSyntax;
 
 /** The DCS's servers, the links to and between them, and their majority. */
 final class Dcs {
@@ -113,7 +114,10 @@ final class Dcs {
 				add("", endpoint.host() + ":" + endpoint.port(), listed);
 			}
 		}
-		this.servers.forEach((server) -> this.peers.put(server, peer(server)));
+		this.servers.forEach((server) -> this.peers.put(server,
+				Link.all(Stream.of(server.file.map((file) -> starts(file, server.label()))
+					.filter((link) -> link != Link.NONE)
+					.orElseGet(() -> peer(server)), peer(server)))));
 		members.all()
 			.forEach((member) -> this.clients.put(member,
 					endpoints(member).stream().map((endpoint) -> connect(member, endpoint)).toList()));
@@ -258,6 +262,10 @@ final class Dcs {
 		return (onPort.isEmpty() ? all : onPort).stream().anyMatch((url) -> !url.startsWith(tls ? "http:" : "https:"));
 	}
 
+	private static Link starts(EtcdFile file, String host) {
+		return Link.to(Lane.LOCK, Program.DCS, host, EtcdSyntax.flaws(file).stream());
+	}
+
 	private Link peer(Server server) {
 		Link link = Link.of(Lane.LOCK, Program.PEERS, PEER, server.label(), server.line);
 		Address url = Address.of(server.url);
@@ -318,7 +326,8 @@ final class Dcs {
 	List<Link> links() {
 		return Stream
 			.concat(this.members.all().stream().flatMap((member) -> clientLinks(member).stream()),
-					this.servers.stream().map(this::peerLink))
+					Stream.concat(this.servers.stream().map(this::peerLink),
+							this.setup.etcd().stream().filter((file) -> this.etcd).map((file) -> starts(file, ""))))
 			.toList();
 	}
 
@@ -392,7 +401,8 @@ final class Dcs {
 					.skip(spare)
 					.findFirst()
 					.filter((weakest) -> weakest.state() != State.SOUND)
-					.map((weakest) -> alone ? weakest.atWorst(State.DOUBTFUL, Need.ETCD_LIST) : weakest)
+					.map((weakest) -> (alone && !weakest.check().equals(Link.REJECTED))
+							? weakest.atWorst(State.DOUBTFUL, Need.ETCD_LIST) : weakest)
 					.orElse(link);
 	}
 

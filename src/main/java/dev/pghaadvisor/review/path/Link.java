@@ -3,11 +3,13 @@ package dev.pghaadvisor.review.path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.paste.Line;
+import dev.pghaadvisor.review.syntax.Flaw;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -46,10 +48,21 @@ public record Link(Lane lane, Program program, String check, String from, String
 
 	}
 
+	public static final String REJECTED = "config-rejected";
+
 	static final Link NONE = of(Lane.READ, Program.API, "", "", Line.NONE);
 
 	static Link of(Lane lane, Program program, String check, String to, Line caller) {
 		return new Link(lane, program, check, "", to, State.SOUND, caller, Line.NONE, "", Optional.empty());
+	}
+
+	/** The worst flaw of a program's files, as a link to that program. */
+	static Link to(Lane lane, Program program, String host, Stream<Flaw> flaws) {
+		return all(flaws.map((flaw) -> {
+			Link link = of(lane, program, REJECTED, host, flaw.line());
+			return flaw.why().isEmpty() ? link.unknown(flaw.line().isCut() ? Need.HIDDEN : Need.LINE)
+					: link.faulty(flaw.certain(), flaw.why(), Line.NONE);
+		}));
 	}
 
 	/** The weakest of several links that are all needed. */
@@ -106,6 +119,14 @@ public record Link(Lane lane, Program program, String check, String from, String
 
 	public boolean isFaulty() {
 		return this.state.compareTo(State.DOUBTFUL) >= 0;
+	}
+
+	/**
+	 * Returns whether the link is undecided because of a line, and not a missing file.
+	 */
+	public boolean isUnclear() {
+		return this.state == State.UNKNOWN
+				&& this.need.filter(Set.of(Need.LINE, Need.HIDDEN, Need.POOLER_HOST)::contains).isPresent();
 	}
 
 	public Message reason() {

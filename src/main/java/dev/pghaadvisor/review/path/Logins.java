@@ -1,6 +1,7 @@
 package dev.pghaadvisor.review.path;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,8 @@ final class Logins {
 	private final Setup setup;
 
 	private final Map<Line, List<HbaLine>> lists = new HashMap<>();
+
+	private final Map<Line, List<HbaLine>> local = new HashMap<>();
 
 	private final Map<List<Object>, Optional<HbaLine>> decisions = new HashMap<>();
 
@@ -73,6 +76,80 @@ final class Logins {
 				false);
 	}
 
+	/**
+	 * Patroni's login to its own server (postgresql/config.py,
+	 * resolve_connection_addresses).
+	 */
+	Link patroni(Member member) {
+		PatroniFile file = file(member);
+		Entry rules = HbaLine.source(this.setup, file);
+		List<Address> binds = member.postgresql(this.setup.vips()).binds();
+		Link link = Link.of(Lane.REPLICATION, Program.POSTGRESQL, "patroni-login-fails", member.name(),
+				rules.line().keyOnly());
+		if (!rules.isSet() || binds.isEmpty()) {
+			return link.assuming(rules.isSet() ? Need.WHOLE_PATRONI : Need.HBA);
+		}
+		Entry folders = this.setup.managed(member.file(), "parameters/unix_socket_directories");
+		boolean socket = this.setup.managed(member.file(), "use_unix_socket").isOn()
+				&& (!folders.isPresent() || folders.text().matches("(.*,)? *+/.*"));
+		Address source = member.file("postgresql/listen").localAddress().isLoopback() ? Address.of("127.0.0.1")
+				: binds.get(0);
+		// The rules under bootstrap follow those of initdb, which admit the host itself.
+		if (rules == file.at("bootstrap/pg_hba") && (socket || source.isLoopback() || this.setup.streams())) {
+			return link;
+		}
+		Entry login = member.file().login("superuser");
+		if (login.line().isCut() && !login.at("username").isSet()) {
+			return link.calledAt(login.line()).unknown(Need.HIDDEN);
+		}
+		String user = login.at("username").isSet() ? login.at("username").text() : "postgres";
+		Entry named = this.setup.managed(member.file(), "database");
+		Predicate<HbaLine> concerns = (rule) -> rule.isFor(named.isSet() ? named.text() : "postgres", user);
+		boolean ipv6 = binds.stream().anyMatch((bind) -> bind.host().matches("[*]|localhost|::1?"));
+		List<HbaLine> own = this.local.computeIfAbsent(rules.line(),
+				(line) -> HbaLine.all(rules).filter((rule) -> !rule.address().isIp()).toList());
+		Function<Boolean, Optional<HbaLine>> first = (tls) -> socket
+				? own.stream().filter((rule) -> rule.type().equals("local")).filter(concerns).findFirst()
+				: first(rules, source, tls, List.of(user, named.text()), concerns).or(() -> own.stream()
+					.filter(concerns)
+					.filter((rule) -> rule.address().host().equals("samehost")
+							|| (ipv6 && rule.address().host().matches("::[01]?")))
+					.findFirst());
+		Link judged = judge(link, member, file, socket ? "disable" : login.at("sslmode").word(), first, true);
+		if (judged.state() == State.SOUND) {
+			return first.apply(true)
+				.or(() -> first.apply(false))
+				.filter((rule) -> !this.setup.streams())
+				.map((rule) -> superuser(link, member, user, rule))
+				.orElse(link);
+		}
+		// Patroni keeps a connection that it opened before the rules changed.
+		return (judged.why().equals("no-rule") ? link.faulty(judged.state() == State.BROKEN,
+				socket ? "no-local-rule" : "no-rule", member.at("postgresql/listen").line()) : judged)
+			.atWorst(this.setup.streams() ? State.DOUBTFUL : State.BROKEN, Need.HBA);
+	}
+
+	/** Replicas copy the superuser's password from the first leader. */
+	private static Link superuser(Link link, Member member, String user, HbaLine rule) {
+		Entry login = member.file().login("superuser");
+		Entry own = login.at("password");
+		Entry usual = member.like().login("superuser").at("password");
+		if (rule.method().matches("md5|password|scram-sha-256") && own.mightDifferFrom(usual)) {
+			Link compared = link.calledAt(own.line().with("password: …"));
+			return own.contradicts(usual) ? compared.faulty(false, "login", usual.line().with("password: …"))
+					: compared.unknown(Need.HIDDEN);
+		}
+		boolean peer = rule.type().equals("local") && rule.method().matches("peer|ident")
+				&& (user.equals("postgres") || rule.hasOptions());
+		return (peer || isUsual(rule, login)) ? link : link.calledAt(rule.line()).unknown(Need.LINE);
+	}
+
+	/** Other methods depend on a service that the files don't show. */
+	private static boolean isUsual(HbaLine rule, Entry login) {
+		return (rule.method().equals("cert") || rule.line().text().contains("clientcert="))
+				? login.at("sslcert").isSet() : rule.method().matches("trust|md5|password|scram-sha-256");
+	}
+
 	Link replication(Member replica, Member leader) {
 		PatroniFile file = file(leader);
 		Entry rules = HbaLine.source(this.setup, file);
@@ -96,7 +173,8 @@ final class Logins {
 			return outdated ? judged.atWorst(State.SOUND, Need.HBA) : judged;
 		}
 		Link admitted = rule.get().covers(source).isPresent() ? judged : judged.assuming(Need.ADDRESSES);
-		return Link.all(Stream.of(admitted, credentials(replica, leader, rule.get())));
+		return Link.all(Stream.of(admitted, credentials(replica, leader, rule.get()))
+			.sorted(Comparator.comparing((one) -> one.need().isEmpty())));
 	}
 
 	/** Only the first leader creates the role, so all members need the same login. */
@@ -109,16 +187,24 @@ final class Logins {
 		if (rule.method().equals("cert") && replica.file().isWhole() && !login.at("sslcert").isSet()) {
 			return link.apply(login.line().keyOnly()).faulty(false, "certificate", rule.line());
 		}
-		for (String key : List.of("username", "password")) {
-			if (login.at(key).contradicts(other.at(key))
-					&& (key.equals("username") || rule.method().matches("md5|password|scram-sha-256"))) {
-				return link.apply(login.at(key).line().with(key + ": …"))
-					.faulty(!this.setup.streams(), "login", other.at(key).line().with(key + ": …"));
+		Link open = (isUsual(rule, login) || this.setup.streams()) ? Link.NONE
+				: link.apply(rule.line()).unknown(Need.LINE);
+		for (String key : rule.method().matches("md5|password|scram-sha-256") ? List.of("username", "password")
+				: List.of("username")) {
+			// The finding is at the member that differs from most.
+			boolean odd = login.at(key).contradicts(replica.like().login("replication").at(key));
+			Link compared = link.apply((odd ? login : other).at(key).line().with(key + ": …"));
+			if (login.at(key).contradicts(other.at(key))) {
+				return compared.faulty(!this.setup.streams(), "login",
+						(odd ? other : login).at(key).line().with(key + ": …"));
+			}
+			if (login.at(key).mightDifferFrom(other.at(key))) {
+				open = this.setup.streams() ? compared.assuming(Need.HIDDEN) : compared.unknown(Need.HIDDEN);
 			}
 		}
 		Entry hashes = this.setup.postgresql(leader.file(), "parameters/password_encryption");
 		return (rule.method().startsWith("scram") && hashes.word().equals("md5"))
-				? link.apply(rule.line()).faulty(false, "hash", hashes.line()) : Link.NONE;
+				? link.apply(rule.line()).faulty(false, "hash", hashes.line()) : open;
 	}
 
 	/**
@@ -127,7 +213,12 @@ final class Logins {
 	 */
 	private Link judge(Link link, Member server, PatroniFile file, String sslmode,
 			Function<Boolean, Optional<HbaLine>> first, boolean needed) {
-		Entry ssl = this.setup.postgresql(server.file(), "parameters/ssl");
+		Entry stated = this.setup.postgresql(server.file(), "parameters/ssl");
+		// Any member can have run the bootstrap, with its own settings.
+		Entry own = server.own().at("bootstrap/dcs/postgresql");
+		boolean open = !this.setup.shared().live() && !this.setup.streams() && own.at("pg_hba").isSet()
+				&& stated == this.setup.shared().at("postgresql/parameters/ssl");
+		Entry ssl = open ? own.at("parameters/ssl") : stated;
 		Optional<HbaLine> plain = first.apply(false);
 		Optional<HbaLine> encrypted = first.apply(true);
 		boolean admitsPlain = plain.filter((rule) -> !rule.rejects()).isPresent();
@@ -148,8 +239,14 @@ final class Logins {
 		}
 		Link ruled = link.calledAt(rule.get().line());
 		// PostgreSQL's own files could turn TLS on.
+		if (!rule.get().rejects() && triesTls && !ssl.isOn()) {
+			Line off = ssl.or(own.at("ssl")).or(this.setup.managed(server.file(), "ssl")).line();
+			return link.as(Program.POSTGRESQL, "postgresql-tls-off")
+				.calledAt(off.or(link.caller()))
+				.faulty(certain && ssl.isSet() && !stated.isOn(), "tls", rule.get().line());
+		}
 		return rule.get().rejects() ? ruled.faulty(certain, "rejected", Line.NONE)
-				: ruled.faulty(certain && (ssl.isSet() || !triesTls), "tls", ssl.line());
+				: ruled.faulty(certain, "tls", ssl.line());
 	}
 
 	/**
@@ -159,7 +256,8 @@ final class Logins {
 		return this.decisions.computeIfAbsent(List.of(rules.line(), source.host(), tls, who), (key) -> {
 			List<HbaLine> rejects = new ArrayList<>();
 			for (HbaLine rule : this.lists.computeIfAbsent(rules.line(), (line) -> HbaLine.of(rules))) {
-				if (rule.type().equals(tls ? "hostnossl" : "hostssl") || !concerns.test(rule)) {
+				if (rule.type().equals(tls ? "hostnossl" : "hostssl") || rule.type().equals("hostgssenc")
+						|| !concerns.test(rule)) {
 					continue;
 				}
 				Optional<Boolean> covers = rule.covers(source);

@@ -15,7 +15,7 @@ import dev.pghaadvisor.review.paste.Line;
  * @param name a unique label that is safe to show
  * @param hosts the names and addresses that stand for the host
  * @param own its own file, which is empty if it wasn't sent
- * @param like the fullest file of the cluster
+ * @param like the fullest of the files that most members agree with
  */
 public record Member(String name, Address address, Set<String> hosts, boolean promotable, PatroniFile own,
 		PatroniFile like) {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.Majority;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Proxy;
 import dev.pghaadvisor.review.config.Setup;
@@ -30,9 +31,17 @@ final class Members {
 	private final PatroniFile like;
 
 	Members(Setup setup) {
-		this.like = setup.patroni()
-			.stream()
-			.max(Comparator.comparing(PatroniFile::isWhole).thenComparing((file) -> file.root().map().size()))
+		boolean whole = setup.patroni().stream().anyMatch(PatroniFile::isWhole);
+		this.like = Majority.of(
+				setup.patroni()
+					.stream()
+					.filter((file) -> file.isWhole() == whole)
+					.sorted(Comparator.comparing((file) -> -file.root().map().size()))
+					.toList(),
+				(file) -> whole ? List.of(file.dcsEndpoints().addresses(), file.usesEtcdTls(),
+						file.login("superuser").at("password").text(), file.etcd().at("password").text(),
+						file.login("replication").at("username").text(),
+						file.login("replication").at("password").text()) : "")
 			.orElse(NO_FILE);
 		List<PatroniFile> unused = new ArrayList<>(setup.patroni());
 		for (Setup.Peer peer : setup.members().stream().limit(MOST).toList()) {

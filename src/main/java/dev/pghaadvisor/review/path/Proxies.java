@@ -135,7 +135,10 @@ record Proxies(Setup setup, Members members, Databases databases) {
 			if (writes && member.promotable()) {
 				Link listed = Link.of(Lane.WRITE, Program.POSTGRESQL, MISSING, member.name(),
 						(server != null) ? server.line() : proxy.header().line());
-				links.add((server != null) ? (server.has("disabled") ? listed.broken("no-server", own) : listed)
+				links.add((server != null)
+						? (server.has("disabled") ? listed.broken("no-server", own)
+								: (server.option("weight").number(1) == 0)
+										? listed.broken("weight", server.option("weight").line()) : listed)
 						: (comparable
 								&& servers.stream().anyMatch((one) -> one.address().isComparableTo(member.address())))
 										? listed.broken("no-server", own) : listed.unknown(Need.ADDRESSES));
@@ -172,7 +175,10 @@ record Proxies(Setup setup, Members members, Databases databases) {
 		String api = this.members.all().get(0).api(this.setup.vips()).port();
 		if (checked.stream().anyMatch((server) -> List.of("8008", api).contains(proxy.checkPort(server)))) {
 			Directive expect = proxy.get("http-check expect");
-			if (proxy.path() == RestPath.NOBODY) {
+			if (proxy.path() == RestPath.NOBODY
+					|| (lane == Lane.HEALTH && this.setup.shared().whole() && !this.setup.shared().isStandbyCluster()
+							&& this.setup.haproxy().stream().allMatch((file) -> file.writes().size() < 2)
+							&& proxy.request().line().text().contains("/standby"))) {
 				return link.apply(proxy.request().line()).broken("path", Line.NONE);
 			}
 			if (lane == Lane.HEALTH && expect.word(2).equals("status") && expect.word(3).matches("(?!200)\\d{3}")) {

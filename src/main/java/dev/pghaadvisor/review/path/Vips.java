@@ -11,9 +11,11 @@ import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.CheckScript;
 import dev.pghaadvisor.review.config.CheckScript.Tests;
 import dev.pghaadvisor.review.config.Directive;
+import dev.pghaadvisor.review.config.Majority;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.RestPath;
 import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.config.VipManager;
 import dev.pghaadvisor.review.config.VrrpInstance;
 import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.review.path.Link.Lane;
@@ -51,6 +53,7 @@ record Vips(Setup setup, Members members, Databases databases) {
 			.limit(Members.MOST)
 			.toList();
 		vips.forEach((vip) -> links.add(unused(vip, instances)));
+		links.addAll(sameAddress(instances, direct));
 		if (!vips.isEmpty()) {
 			links.addAll(direct ? toMembers(vips, instances) : toProxies(vips));
 		}
@@ -62,12 +65,69 @@ record Vips(Setup setup, Members members, Databases databases) {
 				instance.vips().stream().findFirst().map(Members::label).orElse(""), caller);
 	}
 
+	/** Applications know one address, so every host must offer it to writes. */
+	private List<Link> sameAddress(List<VrrpInstance> writes, boolean direct) {
+		List<VrrpInstance> all = this.setup.vrrp()
+			.stream()
+			.limit(4L * Members.MOST)
+			.filter((one) -> !one.vips().isEmpty())
+			.toList();
+		List<Link> links = new ArrayList<>();
+		Majority.of(writes.stream().filter((one) -> !one.vips().isEmpty()).toList(), VrrpInstance::vips)
+			.ifPresent((usual) -> {
+				for (VrrpInstance one : all) {
+					boolean sameRouter = one.block()
+						.get("virtual_router_id")
+						.last()
+						.equals(usual.block().get("virtual_router_id").last());
+					if (one.file() == usual.file() || !(direct || sameRouter)
+							|| writes.stream().anyMatch((own) -> own.file() == one.file() && own.isPeerOf(usual))) {
+						continue;
+					}
+					links.add(one.isPeerOf(usual)
+							? link(one, ELECTION, one.block().directive().line()).faulty(direct, "role", Line.NONE)
+							: link(one, "vrrp-peers-differ", address(one)).faulty(direct && !one.fragment(),
+									"other-vip", address(usual)));
+				}
+			});
+		List<VipManager> managers = this.setup.companions()
+			.vipManagers()
+			.stream()
+			.filter((one) -> Address.of(one.ip().word()).isIp()
+					&& !one.key().word().matches("/(replica|read-only|a?sync).*"))
+			.toList();
+		Majority.of(managers, (one) -> one.ip().word())
+			.ifPresent((usual) -> managers.stream()
+				.filter((one) -> !one.ip().word().equals(usual.ip().word()) && managers.stream()
+					.noneMatch((own) -> own.ip().word().equals(usual.ip().word())
+							&& own.value().text().equals(one.value().text())
+							&& this.setup.memberHosts().contains(own.value().word())))
+				.forEach((one) -> links
+					.add(Link.of(Lane.WRITE, Program.VIP, "vip-manager-mismatch", one.ip().word(), one.ip().line())
+						.broken("other-vip", usual.ip().line()))));
+		if (direct && writes.isEmpty() && managers.isEmpty() && !all.isEmpty()) {
+			links.add(
+					link(all.get(0), ELECTION, all.get(0).block().directive().line()).faulty(false, "path", Line.NONE));
+		}
+		return links;
+	}
+
+	private static Line address(VrrpInstance instance) {
+		return instance.block().block("virtual_ipaddress").children().get(0).directive().line();
+	}
+
 	/** The leader's host must win the election, whichever member leads. */
 	private Link election(VrrpInstance own, List<VrrpInstance> instances) {
 		if (!own.tests(Tests.LEADER) && !own.tests(Tests.ROLE_IN_JSON)) {
 			boolean blind = own.tests(Tests.ANY_MEMBER) && !own.tests(Tests.UNKNOWN) && !own.tests(Tests.NOTHING);
 			return blind ? link(own, ELECTION, own.tracked().get(0).command().line()).broken("role", Line.NONE)
-					: link(own, ELECTION, Line.NONE).unknown(Need.SCRIPT);
+					: link(own, ELECTION,
+							own.tracked()
+								.stream()
+								.map((one) -> one.command().line())
+								.findFirst()
+								.orElse(own.block().directive().line()))
+						.unknown(Need.SCRIPT);
 		}
 		Link link = link(own, ELECTION, own.tracked().get(0).weightLine());
 		if (own.onReplica().isEmpty()) {
@@ -119,7 +179,8 @@ record Vips(Setup setup, Members members, Databases databases) {
 		Optional<Member> host = this.members.at(Address.of(instance.block().get("unicast_src_ip").last()));
 		Optional<Member> asked = this.members.at(url);
 		Link whole = Link.of(lane, Program.API, id, "", script.line());
-		if (script.path() == RestPath.NOBODY && script.tests() == Tests.UNKNOWN) {
+		if ((script.path() == RestPath.NOBODY && script.tests() == Tests.UNKNOWN)
+				|| (script.line().text().contains("/standby") && !this.setup.shared().isStandbyCluster())) {
 			return Stream.of(whole.faulty(false, "path", Line.NONE));
 		}
 		if (vips.contains(url.host())) {

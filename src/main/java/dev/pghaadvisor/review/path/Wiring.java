@@ -1,7 +1,9 @@
 package dev.pghaadvisor.review.path;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +15,7 @@ import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Topic;
+import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.review.path.Link.Lane;
 import dev.pghaadvisor.review.path.Link.Program;
 import dev.pghaadvisor.review.path.Link.State;
@@ -43,9 +46,11 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 		// Variables that couldn't be read can override Patroni's side of any link.
 		UnaryOperator<Link> fair = (link) -> setup.companions().unread().contains(Topic.VARIABLES)
 				&& link.lane() != Lane.BACKUP && link.program() != Program.VIP
-						? link.atWorst(State.UNKNOWN, Need.UNREAD) : link;
+						? link.atWorst(State.UNKNOWN, Need.UNREAD)
+						: link.lines().stream().anyMatch(Line::isCut) ? link.atWorst(State.UNKNOWN, Need.HIDDEN) : link;
+		Startup startup = new Startup(setup);
 		List<Link> links = Stream
-			.of(new Vips(setup, members, databases).links(), proxies.links(), databases.others(),
+			.of(startup.entries(), new Vips(setup, members, databases).links(), proxies.links(), databases.others(),
 					direct(setup, members, logins), new Replication(setup, members, logins).links(), dcs.links(),
 					new Backups(setup, members).links())
 			.flatMap(List::stream)
@@ -56,8 +61,30 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 		List<Address> fronts = setup.isDirect() ? List.of() : proxies.sources();
 		List<Loss> losses = new ArrayList<>();
 		List<Link> needed = new ArrayList<>();
+		Map<Member, Link> running = new IdentityHashMap<>();
+		List<Link> local = new ArrayList<>();
+		for (Member member : all) {
+			List<Link> own = Stream.of(startup.of(member), logins.patroni(member))
+				.filter((link) -> link != Link.NONE)
+				.map(fair)
+				.toList();
+			local.addAll(own);
+			// A single file stands for all members.
+			running.put(member, Link.all(own.stream())
+				.atWorst((member.file() == member.own() || setup.patroni().size() < 2) ? State.BROKEN : State.DOUBTFUL,
+						Need.ALL_PATRONI));
+		}
+		Election election = new Election(setup, all);
 		for (Member lost : all) {
-			Link weakest = fair.apply(without(lost, all, links, dcs));
+			Link weakest = fair.apply(without(lost, election, running, links, dcs));
+			// A barred member is only a fault if no other can take over.
+			if (weakest.check().equals(Election.CHECK)) {
+				all.stream()
+					.filter((next) -> next != lost)
+					.map((next) -> election.candidacy(next, lost))
+					.filter(Link::isFaulty)
+					.forEach(local::add);
+			}
 			Set<Program> programs = EnumSet.of(Program.POSTGRESQL);
 			Map.of(Program.DCS, dcs.isOn(lost), Program.HAPROXY,
 					fronts.stream().anyMatch(lost::isAt)
@@ -66,9 +93,12 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 			losses.add(new Loss(lost.name(), programs, weakest));
 			needed.add(weakest);
 		}
+		links.addAll(local);
 		// A failover can do without one member, but then nothing is left in reserve.
 		Stream
-			.concat(links.stream().filter((link) -> link.lane() == Lane.REPLICATION && link.isFaulty()),
+			.concat(links.stream()
+				.filter((link) -> (link.lane() == Lane.REPLICATION && (link.isFaulty() || link.isUnclear()))
+						|| link.check().equals(Link.REJECTED)),
 					all.stream().map(dcs::access).map(fair))
 			.forEach((link) -> needed.add(link.atWorst(State.DOUBTFUL, Need.LIST)));
 		if (setup.size() > Members.MOST
@@ -84,7 +114,10 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 						.filter(Link::isFaulty)))
 			.map(fair)
 			.forEach(links::add);
-		return new Wiring(all, links, losses, Link.all(needed.stream()));
+		return new Wiring(all, links, losses,
+				Link.all(needed.stream()
+					.sorted(Comparator.comparing((Link link) -> !link.check().equals(Link.REJECTED))
+						.thenComparing((link) -> !link.isUnclear()))));
 	}
 
 	/** Without an entry point, applications connect to each member themselves. */
@@ -97,10 +130,14 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 	 * The host is assumed to lead. One replica must be able to take over, but Patroni can
 	 * choose any, so writes must reach them all.
 	 */
-	private static Link without(Member lost, List<Member> all, List<Link> links, Dcs dcs) {
+	private static Link without(Member lost, Election election, Map<Member, Link> running, List<Link> links, Dcs dcs) {
+		List<Member> all = election.all();
 		List<Member> candidates = all.stream().filter((other) -> other != lost && other.promotable()).toList();
-		Link successor = Link.any(candidates.stream()
-			.map((next) -> Link.all(Stream.concat(Stream.of(dcs.access(next, lost)),
+		Link successor = Link.any(all.stream()
+			.filter((next) -> next != lost)
+			.map((next) -> Link.all(Stream.concat(
+					Stream.of(election.candidacy(next, lost), running.getOrDefault(next, Link.NONE),
+							dcs.access(next, lost)),
 					links.stream()
 						.filter((link) -> lost.promotable() && link.lane() == Lane.REPLICATION
 								&& link.program() == Program.POSTGRESQL && link.to().equals(lost.name())
@@ -116,7 +153,10 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 		Link own = Link.all(links.stream()
 			.filter((link) -> all.size() == 1 && link.lane() == Lane.REPLICATION
 					&& link.program() == Program.POSTGRESQL));
-		return Link.all(Stream.of(writes, successor, own, dcs.without(lost),
+		return Link.all(Stream.of(
+				all.stream().allMatch((member) -> running.getOrDefault(member, Link.NONE).state() == State.BROKEN)
+						? running.getOrDefault(lost, Link.NONE) : Link.NONE,
+				writes, successor, own, dcs.without(lost),
 				(all.size() < 2) ? Link.NONE.unknown(Need.LIST) : Link.NONE));
 	}
 

@@ -14,6 +14,10 @@
     [/^(\s*user\s+\S+\s+password\s+)\S+/],
     [/(:\/\/)[^\s/@]+@/g, '%@'],
     [/(\s(?:-u|--user)[ =]?)["']?[^\s:"']+:[^\s"']+/g],
+    [/^(\s{0,200}(?:export |- )?\w{0,80}USER(?:NAME)?\s*=\s*)[^\s:]+:.*/],
+    // Lines of .pgpass and userlist.txt.
+    [/^(\s{0,200}[^\s:=]+:(?:\d+|\*):[^\s:,]+:[^\s:,]+:).+/],
+    [/^(\s{0,200}"[^"]*"\s+)".*/],
   ];
 
   const form = document.getElementById('review');
@@ -45,7 +49,12 @@
 
   function mask(text) {
     let block = -1;
+    let pem = false;
     return text.split(/\r\n|\r|\n/).map((line) => {
+      if (pem || /^\s*-----BEGIN /.test(line)) {
+        pem = !line.includes('-----END ');
+        return '';
+      }
       const indentation = line.search(/\S/);
       if (block >= 0 && (indentation > block || indentation < 0)) {
         return '';

@@ -3,6 +3,7 @@
 Usage: writer.py SECONDS. Stops early if ~/writer.stop exists. Connection settings come from libpq's environment variables. Prints one JSON object at the end.
 If PGPASSWORD is rejected and NEXT_PASSWORD is set, the writer retries with NEXT_PASSWORD.
 """
+import itertools
 import json
 import os
 import sys
@@ -18,7 +19,7 @@ PAUSE = 0.05
 def longest_outage(times):
     """Returns its start and end. It ends once commits have flowed for 5 s without a gap of over 3 s."""
     outages, stall = [], None
-    for gap in zip(times, times[1:]):
+    for gap in itertools.pairwise(times):
         if gap[1] - gap[0] > 3:
             gap = stall = (stall[0], gap[1]) if stall and gap[0] - stall[1] < 5 else gap
         outages.append(gap)

@@ -41,8 +41,11 @@ class ReviewIT extends BrowserTest {
 				})""");
 		assertThat(sent).asString().contains("more.txt", "auth_pass <hidden-3>", "nopreempt").doesNotContain(SECRET);
 		assertThat(page.evaluate("(text) => document.getElementById('review').mask(text)",
-				"\"app\" \"%1$s\"\n10.4.0.1:5432:*:repl:%1$s\nETCD_USER=root:%1$s\n-----BEGIN KEY-----\n%1$s\n-----END KEY-----\nttl: 30".formatted(SECRET)))
-			.asString().endsWith("ttl: 30").doesNotContain(SECRET);
+				"\"app\" \"%1$s\"\n10.4.0.1:5432:*:repl:%1$s\nETCD_USER=root:%1$s\n-----BEGIN KEY-----\n%1$s\n-----END KEY-----\nttl: 30"
+					.formatted(SECRET)))
+			.asString()
+			.endsWith("ttl: 30")
+			.doesNotContain(SECRET);
 		page.evaluate("() => { window.fetch = window.send; }");
 		page.getByText("Review the files").click();
 		page.locator("#verdict").waitFor();

@@ -196,6 +196,12 @@ Add these timeouts to libpq's connection strings. Otherwise a session can hang l
 
 @template.bundle.service_file(cluster = cluster)
 
+@if(!cluster.single())
+## Two hosts accept writes
+
+@template.patroni.stale_leader(patronictl = "patronictl")
+
+@endif
 @if(cluster.plan().synchronous().strict())
 ## Commits hang
 

@@ -26,11 +26,7 @@ While Patroni has no standby to name, any replication client can confirm commits
 @endif
 ### Two hosts accept writes
 
-If Patroni hangs on the leader, another member takes over while the old PostgreSQL keeps running. `status.yml` names the stale host, which is the one that `hactl list` doesn't show as the leader. Stop it there:
-
-    systemctl stop --no-block patroni; systemctl kill -s KILL patroni
-
-`systemctl start patroni` then rewinds that host, which discards any writes that only it has. To keep them, copy its data directory first.
+@template.patroni.stale_leader(patronictl = "hactl")
 
 ### `status.yml` reports different clusters
 

@@ -4,6 +4,7 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Platform.EtcdApi;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * Describes an outage for clients that connect per transaction, keep a session open, or
@@ -26,7 +27,8 @@ final class ClientView {
 				" On the pooled port, new connections wait for up to 15 s instead.";
 			default -> "";
 		};
-		return unpooled(scenario, shape, synchronous) + pooled;
+		boolean entry = scenario == Scenario.REPLICA_POWEROFF && shape.design() == Design.FULL && shape.entryOnDatabaseHosts();
+		return unpooled(scenario, shape, synchronous) + pooled + (entry ? " " + Messages.text("outage.replica-with-haproxy") : "");
 	}
 
 	private static String unpooled(Scenario scenario, Shape shape, boolean synchronous) {

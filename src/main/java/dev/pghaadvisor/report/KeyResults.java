@@ -250,10 +250,10 @@ final class KeyResults {
 
 	private static List<ReportView.Tile> disaster(Restore restore) {
 		return List.of(
-				new ReportView.Tile("total-loss", "Data loss if all hosts are lost",
+				new ReportView.Tile("total-loss", Messages.text("tile.total-loss"),
 						"≈ " + Restore.ARCHIVE_TIMEOUT + " s", "more if archiving is behind", null),
 				new ReportView.Tile("restore", "Time to restore", "≈ " + restore.time(),
-						"estimated for %d GB at %d Mbit/s, plus WAL replay".formatted(restore.gigabytes(),
+						(restore.copies() > 1) ? Messages.text("tile.two-copies", String.valueOf(restore.gigabytes()), String.valueOf(restore.link())) : "estimated for %d GB at %d Mbit/s, plus WAL replay".formatted(restore.gigabytes(),
 								restore.link()),
 						null));
 	}

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 import dev.pghaadvisor.bundle.Persona;
+import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.review.Answer.Reply;
 import dev.pghaadvisor.review.check.Verdict;
 import dev.pghaadvisor.review.config.Need;
@@ -166,6 +168,19 @@ class UnderstoodLinesTests {
 				body=$(curl -s http://192.0.2.11:8008/health)
 				echo "$body" | jq -e '.state == "running" and .role == "primary"'
 				"""))).contains("vip-check-reads-json");
+	}
+
+	@Test
+	void aCheckThatAsksTheOtherMembersOnAWrongPortIsQuoted() {
+		Map<String, String> files = new TreeMap<>();
+		Components.forHosts(Reviews.ADVISOR.consult(Map.of("derive", "all"), Map.of()).plan()).stream()
+			.filter((file) -> file.path().matches(".*/(config.yml|haproxy.cfg|default/etcd|keepalived/.*)"))
+			.forEach((file) -> files.put(file.path(), file.text()));
+		assertThat(Reviews.failover(files).reply()).isEqualTo(Reply.YES);
+		files.replaceAll((path, text) -> text.replace(":8008/liveness", ":8009/liveness"));
+		Answer answer = Reviews.failover(files);
+		assertThat(answer.reply()).isEqualTo(Reply.UNKNOWN);
+		assertThat(answer.lines()).anyMatch((line) -> line.file().endsWith("check.sh"));
 	}
 
 }

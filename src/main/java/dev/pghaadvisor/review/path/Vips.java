@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Address;
@@ -29,6 +30,8 @@ record Vips(Setup setup, Members members, Databases databases) {
 
 	private static final String SERVICE = "vip-unreachable";
 
+	private static final Pattern PEER_CHECK = Pattern.compile(":(\\d{2,5})/(?:liveness|readiness)");
+
 	List<Link> links() {
 		List<VrrpInstance> instances = this.setup.writeVips().stream().limit(2L * Members.MOST).toList();
 		boolean direct = this.setup.isDirect();
@@ -40,7 +43,7 @@ record Vips(Setup setup, Members members, Databases databases) {
 			.flatMap((instance) -> instance.tracked()
 				.stream()
 				.limit(Members.MOST)
-				.flatMap((one) -> check(instance, one, instances)))
+				.flatMap((one) -> Stream.concat(check(instance, one, instances), peerChecks(one))))
 			.toList();
 		// Any HAProxy host can serve the clients.
 		boolean spare = !direct && checks.stream().anyMatch((link) -> !link.isFaulty());
@@ -207,6 +210,15 @@ record Vips(Setup setup, Members members, Databases databases) {
 			.orElseGet(() -> this.members.all().stream().filter((member) -> !url.isIp() || url.isLoopback()))
 			.map((member) -> member.answer(Link.of(lane, Program.API, id, member.name(), script.line()), url,
 					script.usesTls(), script.hasCertificate(), vips));
+	}
+
+	/** A script can ask several members in a loop, which hides their hosts but not the port. */
+	private Stream<Link> peerChecks(VrrpInstance.Tracked tracked) {
+		return tracked.script().code().stream().limit(Proxies.MOST)
+			.filter((line) -> PEER_CHECK.matcher(line.text()).results()
+				.anyMatch((url) -> this.members.all().stream().noneMatch((one) -> one.api(Set.of()).hasPort(url.group(1)))))
+			.limit(1)
+			.map((line) -> Link.of(Lane.HEALTH, Program.API, "vip-check-cannot-pass", "", line).unknown(Need.LINE));
 	}
 
 	private Link unused(String vip, List<VrrpInstance> instances) {

@@ -85,7 +85,7 @@ class ComparePageTests {
 			.getResponse()
 			.getContentAsString();
 		assertThat(page.split("</table>")[0]).doesNotContain(">-<")
-			.containsPattern("Data loss if all hosts are lost</th><td[^>]*>everything<")
+			.containsPattern("Data loss if all database hosts are lost</th><td[^>]*>everything<")
 			.containsOnlyOnce(
 					other.endsWith("hosts=two") ? "Write outage if the server" : "Write outage if the leader");
 	}

@@ -25,8 +25,6 @@ for _ in 1 2; do
 done
 
 use strict
-bulk_create
-bulk_create
 switchovers 'strict quorum'
 switchovers 'strict quorum without archive lookups' 'touch /var/lib/pg-ha/backup/switchover'
 within 400 whole

@@ -27,8 +27,10 @@ final class ClientView {
 				" On the pooled port, new connections wait for up to 15 s instead.";
 			default -> "";
 		};
-		boolean entry = scenario == Scenario.REPLICA_POWEROFF && shape.design() == Design.FULL && shape.entryOnDatabaseHosts();
-		return unpooled(scenario, shape, synchronous) + pooled + (entry ? " " + Messages.text("outage.replica-with-haproxy") : "");
+		boolean entry = scenario == Scenario.REPLICA_POWEROFF && shape.design() == Design.FULL
+				&& shape.entryOnDatabaseHosts();
+		return unpooled(scenario, shape, synchronous) + pooled
+				+ (entry ? " " + Messages.text("outage.replica-with-haproxy") : "");
 	}
 
 	private static String unpooled(Scenario scenario, Shape shape, boolean synchronous) {

@@ -253,8 +253,11 @@ final class KeyResults {
 				new ReportView.Tile("total-loss", Messages.text("tile.total-loss"),
 						"≈ " + Restore.ARCHIVE_TIMEOUT + " s", "more if archiving is behind", null),
 				new ReportView.Tile("restore", "Time to restore", "≈ " + restore.time(),
-						(restore.copies() > 1) ? Messages.text("tile.two-copies", String.valueOf(restore.gigabytes()), String.valueOf(restore.link())) : "estimated for %d GB at %d Mbit/s, plus WAL replay".formatted(restore.gigabytes(),
-								restore.link()),
+						(restore.copies() > 1)
+								? Messages.text("tile.two-copies", String.valueOf(restore.gigabytes()),
+										String.valueOf(restore.link()))
+								: "estimated for %d GB at %d Mbit/s, plus WAL replay".formatted(restore.gigabytes(),
+										restore.link()),
 						null));
 	}
 

@@ -173,7 +173,8 @@ class UnderstoodLinesTests {
 	@Test
 	void aCheckThatAsksTheOtherMembersOnAWrongPortIsQuoted() {
 		Map<String, String> files = new TreeMap<>();
-		Components.forHosts(Reviews.ADVISOR.consult(Map.of("derive", "all"), Map.of()).plan()).stream()
+		Components.forHosts(Reviews.ADVISOR.consult(Map.of("derive", "all"), Map.of()).plan())
+			.stream()
 			.filter((file) -> file.path().matches(".*/(config.yml|haproxy.cfg|default/etcd|keepalived/.*)"))
 			.forEach((file) -> files.put(file.path(), file.text()));
 		assertThat(Reviews.failover(files).reply()).isEqualTo(Reply.YES);

@@ -212,11 +212,20 @@ record Vips(Setup setup, Members members, Databases databases) {
 					script.usesTls(), script.hasCertificate(), vips));
 	}
 
-	/** A script can ask several members in a loop, which hides their hosts but not the port. */
+	/**
+	 * A script can ask several members in a loop, which hides their hosts but not the
+	 * port.
+	 */
 	private Stream<Link> peerChecks(VrrpInstance.Tracked tracked) {
-		return tracked.script().code().stream().limit(Proxies.MOST)
-			.filter((line) -> PEER_CHECK.matcher(line.text()).results()
-				.anyMatch((url) -> this.members.all().stream().noneMatch((one) -> one.api(Set.of()).hasPort(url.group(1)))))
+		return tracked.script()
+			.code()
+			.stream()
+			.limit(Proxies.MOST)
+			.filter((line) -> PEER_CHECK.matcher(line.text())
+				.results()
+				.anyMatch((url) -> this.members.all()
+					.stream()
+					.noneMatch((one) -> one.api(Set.of()).hasPort(url.group(1)))))
 			.limit(1)
 			.map((line) -> Link.of(Lane.HEALTH, Program.API, "vip-check-cannot-pass", "", line).unknown(Need.LINE));
 	}

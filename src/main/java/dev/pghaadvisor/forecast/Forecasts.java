@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Forecasts {
 
 	/** Version of the formulas, saved in each lab recording. */
-	public static final String MODEL = "7";
+	public static final String MODEL = "8";
 
 	/**
 	 * The longest time that a pool waits between connection attempts, in seconds.
@@ -40,6 +40,12 @@ public final class Forecasts {
 	 * s first, and PostgreSQL asks the archive before it streams.
 	 */
 	static final int REPLICA_RETRY = 5;
+
+	/**
+	 * The usual seconds until then after a switchover or a crash. The suite modes
+	 * compares switchovers with and without quorum commit.
+	 */
+	private static final int REPLICA_FOLLOWS = 3;
 
 	private static final List<Scenario> DECIDING = Stream.of(Event.values())
 		.flatMap((event) -> Stream.ofNullable(event.scenario()))
@@ -171,7 +177,7 @@ public final class Forecasts {
 		return Outage.bounded(
 				outage.span()
 					.then((standbys < mode.nodeCount()) ? new Span(0, 0.5 * loop.worst(), 2 * loop.worst())
-							: new Span(0, 1, REPLICA_RETRY)),
+							: new Span(0, (lost == 0) ? REPLICA_FOLLOWS : 1, REPLICA_RETRY)),
 				outage.how() + " " + Messages.text("outage.quorum-follows"));
 	}
 

@@ -154,7 +154,7 @@ enum Check {
 			""", "NoSuchSetting=1\n"),
 
 	/** Compiles the script and prints its help. */
-	PYTHON("hosts/.*/sbin/pg-ha-(pooler|gate|admission|site|switchover|divergence|import|cluster|logins|extensions|roles|backup|restore|upgrade)",
+	PYTHON("hosts/.*/sbin/pg-ha-(pooler|gate|admission|site|switchover|divergence|strict|import|cluster|logins|extensions|roles|backup|restore|upgrade)",
 			"""
 					python3 -W error -c 'import ast, pathlib, sys; ast.parse(pathlib.Path(sys.argv[1]).read_text())' "$1"
 					python3 "$1" 2>&1 | grep -q "$(basename "$1") [a-z]"
@@ -186,7 +186,7 @@ enum Check {
 					""",
 			"restapi:\n  listen: nowhere\n"),
 
-	SHELL(".*/(install|preflight)\\.sh|prepare\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:pooler|gate|admission|site|switchover|divergence|import|cluster|logins|extensions|roles|backup|restore|upgrade))[^.]*(\\.sh)?",
+	SHELL(".*/(install|preflight)\\.sh|prepare\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:pooler|gate|admission|site|switchover|divergence|strict|import|cluster|logins|extensions|roles|backup|restore|upgrade))[^.]*(\\.sh)?",
 			"""
 					dash -n "$1"
 					busybox sh -n "$1"

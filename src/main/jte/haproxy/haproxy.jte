@@ -12,6 +12,7 @@
 @param HaproxySessions sessions
 @param Reads reads
 @param Value lag
+!{var transparent = host.is(Role.KEEPALIVED) ? " transparent" : "";}
 # HAProxy on ${host.name()}. Port ${Ports.HAPROXY_WRITE}: leader, ${Ports.HAPROXY_READ}: replicas, ${Ports.HAPROXY_HEALTH}: health check, statistics and metrics.
 global
     # Log servers that go up or down, and connections that never reach a server. The log levels filter out
@@ -49,7 +50,7 @@ defaults
     timeout client 24h
     timeout server 24h
     option clitcpka
-    clitcpka-idle 30s
+    clitcpka-idle 10s
     clitcpka-intvl 5s
     clitcpka-cnt 3
     option srvtcpka
@@ -85,7 +86,11 @@ frontend health
     stats refresh 10s
 
 listen postgresql_write
-    bind *:${Ports.HAPROXY_WRITE}
+    @if(host.is(Role.KEEPALIVED))
+    # transparent: after the VIP has left, this host can still send replies and keepalives from it (ip(7), IP_TRANSPARENT).
+    # A waiting client answers them, so the VIP's new host resets its connection. Otherwise that client would hang.
+    @endif
+    bind *:${Ports.HAPROXY_WRITE}${transparent}
     @if(host.plan().inventory().wasSimple())
     # Connection strings from the simple design keep working. "transparent" lets HAProxy bind before this host has the VIP.
     bind ${host.vip()}:${Ports.POSTGRESQL} transparent
@@ -106,7 +111,7 @@ listen postgresql_write
 
 @if(host.addOns().pooled())
 listen postgresql_pooled
-    bind *:${Ports.HAPROXY_POOLED}
+    bind *:${Ports.HAPROXY_POOLED}${transparent}
     @if(host.plan().inventory().wasSimple())
     bind ${host.vip()}:${Ports.PGBOUNCER} transparent
     @endif
@@ -149,7 +154,7 @@ backend pooler_checks
 @if(host.plan().shape().hasReportingReplica())
 !{var reporting = Reporting.host(host.plan());}
 listen postgresql_reports
-    bind *:${Ports.HAPROXY_REPORTS}
+    bind *:${Ports.HAPROXY_REPORTS}${transparent}
     maxconn ${sessions.perServer()}
     # /replica excludes this member, so only check that PostgreSQL is running.
     option httpchk
@@ -159,7 +164,7 @@ listen postgresql_reports
 
 @endif
 listen postgresql_read
-    bind *:${Ports.HAPROXY_READ}
+    bind *:${Ports.HAPROXY_READ}${transparent}
     maxconn ${sessions.reading()}
     balance leastconn
     @if(reads.fallBack())

@@ -4,7 +4,7 @@ ReadWritePaths=/run
 # this group to write there.
 SupplementaryGroups=haproxy
 # HAProxy starts as root and switches to the haproxy user. The master process stops old workers after a
-# reload.
-CapabilityBoundingSet=CAP_SETUID CAP_SETGID CAP_KILL
+# reload. Without NET_RAW, "transparent" in haproxy.cfg silently has no effect on open sessions.
+CapabilityBoundingSet=CAP_SETUID CAP_SETGID CAP_KILL CAP_NET_RAW
 # INET is for sessions and checks. UNIX is for the journal, HAProxy's own sockets and systemd.
 RestrictAddressFamilies=AF_INET AF_INET6 AF_UNIX

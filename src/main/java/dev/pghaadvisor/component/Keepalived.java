@@ -71,6 +71,7 @@ final class Keepalived implements Component {
 			.checkedBy(check)
 			.thenReload("keepalived.service")
 			.restarting("keepalived", "1")
+			.unit("/etc/systemd/system/keepalived.service.d/pg-ha-order.conf", "order")
 			.service("keepalived.service");
 	}
 

@@ -28,6 +28,9 @@ public record DesignRecording(String size, Map<String, String> answers, String l
 	/** A driver with its default settings, which is always waiting for a reply. */
 	public static final String WAITING = "waiting";
 
+	/** The same driver with the settings that we recommend. */
+	public static final String TUNED = "tuned";
+
 	public DesignRecording {
 		Named.of(Footprint.class, size);
 		answers = Collections.unmodifiableMap(new LinkedHashMap<>(answers));
@@ -51,11 +54,12 @@ public record DesignRecording(String size, Map<String, String> answers, String l
 	/**
 	 * One injected failure.
 	 *
-	 * @param repaired when the failed host got its power back, or 0
+	 * @param failed the host that the fault hit
+	 * @param repaired when the fault was repaired, or 0
 	 * @param moments who led and who had the VIP, starting before the fault
 	 * @param broken failed checks, one sentence each
 	 */
-	public record Take(String scenario, int run, double repaired, double ended, List<Moment> moments,
+	public record Take(String scenario, int run, String failed, double repaired, double ended, List<Moment> moments,
 			List<Client> clients, List<String> broken) {
 
 		public Take {

@@ -95,13 +95,16 @@ public final class Applications implements AutoCloseable {
 		}
 	}
 
-	/** The waiting client's attempts, and the one that has no end yet. */
+	/** The waiting clients' attempts, and those that have no end yet. */
 	public List<Attempt> withPending(double now) {
 		List<Attempt> all = new ArrayList<>(since(0));
-		Attempt last = all.get(all.size() - 1);
-		double due = last.ended() + (last.acknowledged() ? WaitingClient.QUERY_SECONDS : 0);
-		if (now - due > WaitingClient.QUERY_SECONDS) {
-			all.add(new Attempt(last.client(), 0, due, now, false, Attempt.PENDING));
+		for (Attempt last : all.stream()
+			.collect(Collectors.toMap(Attempt::client, (one) -> one, (first, later) -> later))
+			.values()) {
+			double due = last.ended() + (last.acknowledged() ? WaitingClient.QUERY_SECONDS : 0);
+			if (now - due > WaitingClient.QUERY_SECONDS) {
+				all.add(new Attempt(last.client(), 0, due, now, false, Attempt.PENDING));
+			}
 		}
 		return all;
 	}

@@ -37,6 +37,9 @@ public enum Action {
 
 	STOP_ETCD, START_ETCD, STOP_KEEPALIVED, START_KEEPALIVED,
 
+	/** Stops or starts the cluster's services in one systemd job, as a reboot does. */
+	STOP_SERVICES, START_SERVICES,
+
 	/** Terminates all application sessions simultaneously. */
 	KILL_SESSIONS,
 

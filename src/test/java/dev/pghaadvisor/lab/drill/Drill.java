@@ -39,7 +39,7 @@ public record Drill(String name, String what, int runs, List<Step> prepare, List
 	}
 
 	/** Loads a regression drill. */
-	static Drill held(String name) {
+	public static Drill held(String name) {
 		return read("/held/", name);
 	}
 
@@ -69,7 +69,11 @@ public record Drill(String name, String what, int runs, List<Step> prepare, List
 
 	/** Limits the number of runs. */
 	public Drill atMost(int runs) {
-		return new Drill(this.name, this.what, Math.min(this.runs, runs), this.prepare, this.steps, this.promises);
+		return times(Math.min(this.runs, runs));
+	}
+
+	public Drill times(int runs) {
+		return new Drill(this.name, this.what, runs, this.prepare, this.steps, this.promises);
 	}
 
 	/**

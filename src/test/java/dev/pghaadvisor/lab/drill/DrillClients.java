@@ -51,7 +51,7 @@ final class DrillClients {
 	void waitForReplies() {
 		Applications client = Applications.startWaiting(this.servers, this.plan, this.endpoint, this.password);
 		this.waiting = client;
-		this.cluster.mustBecome(() -> client.since(0).stream().filter(Attempt::acknowledged).count() > 1, 60,
+		this.cluster.mustBecome(() -> client.since(0).stream().filter(Attempt::acknowledged).count() > 3, 60,
 				"the waiting client gets replies");
 	}
 

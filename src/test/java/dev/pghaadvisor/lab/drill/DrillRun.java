@@ -18,13 +18,15 @@ import dev.pghaadvisor.rules.Design;
  * One run of a drill.
  *
  * @param number the run number, starting at 1
+ * @param targets the hosts of the first step
  * @param phase seconds between an iteration of Patroni's loop and the fault
  * @param rejoined seconds from the repair until all replicas are replicating from the
  * leader again
  * @param observation the data collected during the run
  * @param broken the violated guarantees, one sentence each
  */
-public record DrillRun(int number, double phase, double rejoined, Observation observation, List<String> broken) {
+public record DrillRun(int number, List<String> targets, double phase, double rejoined, Observation observation,
+		List<String> broken) {
 
 	/**
 	 * Runs the drill. Each run injects the fault at a different point in Patroni's loop.
@@ -64,7 +66,9 @@ public record DrillRun(int number, double phase, double rejoined, Observation ob
 		Observation observation = new Observation(fault, repaired, ended,
 				Stream.concat(attempts.stream(), waited.stream()).toList(), stage.cluster().seen(),
 				stage.cluster().rows(from));
-		DrillRun run = new DrillRun(number, phase, rejoined, observation, broken);
+		List<String> targets = (drill.steps().get(0) instanceof Step.Act first)
+				? cast.getOrDefault(first.target(), List.of()) : List.of();
+		DrillRun run = new DrillRun(number, targets, phase, rejoined, observation, broken);
 		broken.addAll(run.brokenPromises(drill.promises(), stage.plan()));
 		return run;
 	}

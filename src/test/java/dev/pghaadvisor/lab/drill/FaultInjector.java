@@ -37,6 +37,10 @@ final class FaultInjector {
 			done
 			""";
 
+	/** "systemctl stop" with several units would queue them one by one. */
+	private static final String STOP = "systemd-run --wait -p 'Conflicts=keepalived.service haproxy.service patroni.service' "
+			+ "-p 'After=keepalived.service haproxy.service patroni.service' true";
+
 	private final Servers servers;
 
 	private final ClusterPlan plan;
@@ -129,6 +133,8 @@ final class FaultInjector {
 							+ "' LIMIT 1\")");
 			case STOP_KEEPALIVED -> onlyWith(Role.KEEPALIVED, host, "systemctl stop keepalived");
 			case START_KEEPALIVED -> onlyWith(Role.KEEPALIVED, host, "systemctl start keepalived");
+			case STOP_SERVICES -> this.cluster.in(host, STOP);
+			case START_SERVICES -> this.cluster.in(host, "systemctl start --no-block multi-user.target");
 			case REMOVE_DATA -> this.cluster.in(host, "rm -rf /var/lib/postgresql/*/*/*");
 			case WIPE_ETCD -> onlyWith(Role.ETCD, host,
 					"systemctl stop etcd && mv /var/lib/etcd /root/kept-etcd && systemctl start --no-block etcd");

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.lab.record;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -55,6 +56,9 @@ class DesignsIT {
 
 	private static final int RUNS = LabOption.RUNS.numberOr(3);
 
+	/** Planned moves of the VIP, which must not strand a client with default settings. */
+	private static final List<String> PLANNED = List.of("keepalived_restarts", "vip_host_stops");
+
 	@Autowired
 	private MockMvcTester application;
 
@@ -76,33 +80,57 @@ class DesignsIT {
 			deployment.verify();
 			try (Stage stage = Stage.set(servers, plan, deployment.applicationPassword())) {
 				stage.keepBusy();
+				Recording planned = new Recording(stage);
+				planned.play(PLANNED.stream().map((name) -> Drill.held(name).withWaitingClient(false)).toList(),
+						(played) -> {
+						});
+				Map<String, String> versions = stage.cluster().versions();
 				Recording recording = new Recording(stage);
-				recording.play(drills(plan), (played) -> {
-				});
-				List<DesignRecording.Take> takes = new ArrayList<>();
-				recording.runs().forEach((scenario, runs) -> runs.forEach((run) -> takes.add(take(scenario, run))));
-				Path file = Path.of("src/main/resources/designs", size + ".json");
-				Files.createDirectories(file.getParent());
-				Files.writeString(file,
-						new DesignRecording(size, ANSWERS, BackgroundLoad.WORDS, stage.cluster().versions(),
+				recording.play(drills(plan),
+						(played) -> write(new DesignRecording(size, ANSWERS, BackgroundLoad.WORDS, versions,
 								LocalDate.now(ZoneOffset.UTC), Components.fingerprint(plan), Timers.of(plan),
-								hosts(plan), takes)
-							.toJson());
-				assertThat(takes).flatMap(DesignRecording.Take::broken).isEmpty();
+								hosts(plan), takes(played))));
+				assertThat(takes(recording)).flatMap(DesignRecording.Take::broken).isEmpty();
+				assertThat(planned.runs().values().stream().flatMap(List::stream)).allSatisfy((run) -> {
+					assertThat(run.broken()).isEmpty();
+					assertThat(run.observation().errors(DesignRecording.WAITING)).doesNotContainKey(Attempt.PENDING);
+				});
 			}
 		}
 		stopwatch.total();
 	}
 
+	private static void write(DesignRecording recording) {
+		try {
+			Files.writeString(Path.of("src/main/resources/designs", recording.size() + ".json"), recording.toJson());
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	/**
+	 * The cases of the comparison. The simple design never has the VIP on another host
+	 * than the leader, so it loses a replica instead.
+	 */
 	private static List<Drill> drills(ClusterPlan plan) {
-		List<Drill> drills = new ArrayList<>(
-				Stream.of(Scenario.LEADER_POWEROFF, Scenario.POSTGRES_CRASH, Scenario.SWITCHOVER)
-					.map((scenario) -> Drill.of(scenario).atMost(RUNS).withWaitingClient(false))
-					.toList());
-		if (plan.shape().design() == Design.FULL && plan.shape().entryOnDatabaseHosts()) {
-			drills.add(Drill.of(Scenario.LEADER_POWEROFF).atMost(RUNS).withWaitingClient(true));
+		boolean full = plan.shape().design() == Design.FULL;
+		List<Drill> drills = new ArrayList<>(Stream
+			.of(Scenario.LEADER_POWEROFF, Scenario.LEADER_PEERCUT, Scenario.POSTGRES_CRASH, Scenario.SWITCHOVER,
+					full ? Scenario.LB_POWEROFF : Scenario.REPLICA_POWEROFF, Scenario.LEADER_FREEZE)
+			.map((scenario) -> Drill.of(scenario).times(RUNS).withWaitingClient(false))
+			.toList());
+		if (full && plan.shape().entryOnDatabaseHosts()) {
+			Stream.of(Scenario.LEADER_POWEROFF, Scenario.LEADER_PEERCUT)
+				.forEach((scenario) -> drills.add(Drill.of(scenario).times(RUNS).withWaitingClient(true)));
 		}
 		return drills;
+	}
+
+	private static List<DesignRecording.Take> takes(Recording recording) {
+		List<DesignRecording.Take> takes = new ArrayList<>();
+		recording.runs().forEach((scenario, runs) -> runs.forEach((run) -> takes.add(take(scenario, run))));
+		return takes;
 	}
 
 	private static Map<String, List<String>> hosts(ClusterPlan plan) {
@@ -113,14 +141,16 @@ class DesignsIT {
 
 	private static DesignRecording.Take take(String scenario, DrillRun run) {
 		Observation seen = run.observation();
-		List<DesignRecording.Client> clients = Stream.of(Run.TRANSACTION, Run.POOL, DesignRecording.WAITING, Run.READER)
+		List<DesignRecording.Client> clients = Stream
+			.of(Run.TRANSACTION, Run.POOL, DesignRecording.WAITING, DesignRecording.TUNED, Run.READER)
 			.filter(seen::has)
 			.map((client) -> new DesignRecording.Client(client, Lane.hundredths(run.outage(client, false)),
 					Lane.hundredths(seen.longestHang(client)), seen.readOnlyErrors(client), seen.lost(client),
 					seen.errors(client).containsKey(Attempt.PENDING), seen.lane(client).toString()))
 			.toList();
-		return new DesignRecording.Take(scenario, run.number(), Lane.hundredths(seen.repaired() - seen.fault()),
-				Lane.hundredths(seen.ended() - seen.fault()), seen.moments(), clients, run.broken());
+		return new DesignRecording.Take(scenario, run.number(), run.targets().get(0),
+				Lane.hundredths(seen.repaired() - seen.fault()), Lane.hundredths(seen.ended() - seen.fault()),
+				seen.moments(), clients, run.broken());
 	}
 
 }

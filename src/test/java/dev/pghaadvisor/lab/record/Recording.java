@@ -131,7 +131,7 @@ public final class Recording {
 		Observation seen = run.observation();
 		StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "%s %s %d%s phase %.1f:",
 				this.stage.plan().shape().id(), drill.name(), run.number(), expected, run.phase()));
-		for (String client : List.of("pool", "transaction", "reader", "waiting")) {
+		for (String client : List.of("pool", "transaction", "reader", "waiting", "tuned")) {
 			if (seen.has(client)) {
 				line.append(String.format(Locale.ROOT, " %s %.1f s %s lost %d hang %.1f,", client,
 						run.outage(client, forecast.filter(Forecast::unbounded).isPresent()), seen.errors(client),

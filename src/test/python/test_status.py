@@ -169,6 +169,14 @@ class ElectionTests(StatusTest):
         self.members["pg3"]["watchdog_failed"] = True
         self.expect("pg3 can't use /dev/watchdog", "now: pg2 can take over")
 
+    def test_the_leaders_watchdog_is_shown_and_a_missing_one_only_warns(self):
+        self.seen["pg2"]["watchdog"] = False
+        for armed, rows in ((None, []), (True, ["armed on pg1"]), (False, ["NOT armed on pg1"])):
+            self.seen["pg1"]["watchdog"] = armed
+            lines = report(self.topology, self.seen, [])["lines"]
+            self.assertEqual([line[15:].split(".")[0] for line in lines if "Watchdog" in line], rows)
+            self.expect("")
+
     def test_an_empty_quorum_elects_no_replica(self):
         self.keys |= {"standbys": [], "quorum": 0}
         self.expect("no replica", "NOT.*pg2 isn't in the quorum")

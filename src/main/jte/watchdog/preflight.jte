@@ -1,11 +1,12 @@
 @import dev.pghaadvisor.plan.settings.Watchdog
 @param dev.pghaadvisor.bundle.HostFiles host
+!{var say = host.view().plan().watchdog() == Watchdog.SOFTDOG ? "note" : "complain";}
 @if(host.postgresql())
 # Check now that the watchdog exists and isn't in use. Otherwise a problem would go unnoticed
 # until the watchdog is needed.
 @if(host.view().plan().watchdog() == Watchdog.SOFTDOG)
 [ -d /sys/module/softdog ] || /sbin/modprobe -n -q softdog 2>/dev/null ||
-	complain "kernel $(uname -r) has no softdog module, which is typical of containers. Install your distribution's standard kernel, or turn off the watchdog option and regenerate the files"
+	note "kernel $(uname -r) has no softdog module, which is typical of containers. Failover works without it, but nothing resets this host if Patroni hangs. Your distribution's standard kernel has the module"
 @else
 if [ ! -c /dev/watchdog ]; then
 	complain "this host can't become the leader without /dev/watchdog. Add a watchdog device (i6300esb under KVM) and install a kernel that includes its driver. Alternatively, change the watchdog option and regenerate the files"
@@ -22,8 +23,8 @@ fi
 @endif
 held=$(systemctl show -p RuntimeWatchdogUSec --value 2>/dev/null || true)
 if [ "@raw${held:-0}@endraw" != 0 ]; then
-	complain "systemd is using the watchdog ($held), which cannot be shared. Remove RuntimeWatchdogSec from /etc/systemd/system.conf and the system.conf.d folder, then reboot"
+	${say} "systemd is using the watchdog ($held), which cannot be shared. Remove RuntimeWatchdogSec from /etc/systemd/system.conf and the system.conf.d folder, then reboot"
 elif [ "$(cat /sys/class/watchdog/watchdog0/state 2>/dev/null)" = active ] && ! systemctl is-active --quiet patroni; then
-	complain "another program uses /dev/watchdog: stop its service, such as watchdog or wd_keepalive"
+	${say} "another program uses /dev/watchdog: stop its service, such as watchdog or wd_keepalive"
 fi
 @endif

@@ -121,6 +121,14 @@ def system_identifier(data: str) -> str:
     return str(int.from_bytes(Path(data, "global/pg_control").read_bytes()[:8], sys.byteorder))
 
 
+def watchdog() -> bool | None:
+    """Returns whether Patroni has opened the device, which arms it, or None if the files set up no watchdog."""
+    if not Path("/etc/systemd/system/patroni.service.d/pg-ha-watchdog.conf").exists():
+        return None
+    process = run("systemctl", "show", "-P", "MainPID", "patroni").strip()
+    return bool(run("find", f"/proc/{process}/fd", "-lname", "/dev/watchdog*", check=False))
+
+
 def probes(topology: Json) -> dict[str, Callable[[], object]]:
     here, etcd, data = topology["here"], topology["etcd"], topology["postgresql"]["data_dir"]
 
@@ -154,6 +162,7 @@ def probes(topology: Json) -> dict[str, Callable[[], object]]:
         found["config"] = lambda: patroni("/config")
         found["member"] = lambda: patroni("/patroni")
         found["keys"] = lambda: json.loads(run("sh", "-c", WITH_ETCD_LOGIN, "/usr/bin/python3", "-c", KEYS, seconds=15))
+        found["watchdog"] = watchdog
         found["system"] = lambda: system_identifier(data)
         found["postgresql"] = lambda: json.loads(run(*AS_POSTGRES, "psql", "-XAtqwc", POSTGRESQL))
         if topology["backups"]:

@@ -122,6 +122,10 @@ class Status:
         yield from self.help()
         if self.cluster.get("pause"):
             yield Row("Failover", "off, because the cluster is in maintenance mode", True)
+        elif self.leader in self.writers and (armed := self.facts("watchdog").get(self.leader)) is not None:
+            # Failover works without it, and containers can't have one, so the cluster stays healthy.
+            missing = f'NOT armed on {self.leader}. See "The watchdog" in OPERATIONS.md.'
+            yield Row("Watchdog", f"armed on {self.leader}" if armed else missing)
         if self.topology["vip"]:
             holders = [name for name, holds in self.facts("vip").items() if holds]
             # During a physical import, a cluster without a second site has no VIP.

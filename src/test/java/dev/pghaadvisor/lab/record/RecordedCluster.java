@@ -133,10 +133,7 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 		}
 		for (Preset preset : BOOK.presets()) {
 			if (name.endsWith(PRESET + preset.id())) {
-				Map<String, String> options = new HashMap<>(preset.answers());
-				// Containers can't load the softdog module.
-				options.replace("watchdog", "none");
-				return new RecordedCluster(name, options, "", "true");
+				return new RecordedCluster(name, preset.answers(), "", "true");
 			}
 		}
 		for (Persona persona : SHAPES) {

@@ -188,11 +188,7 @@ If a service fails, look for SELinux denials with `ausearch -m avc -ts recent`.
 
 ## 5. Connect your applications
 
-Add these timeouts to libpq's connection strings. Otherwise a session can hang long after a host has failed.
-
-    ${cluster.entryPoint().libpqTimeouts()}
-
-@template.bundle.jdbc_url(cluster = cluster)
+Give each application its driver's settings from [CONNECT.md](CONNECT.md). Otherwise a session can hang for hours after a host has failed.
 
 @template.bundle.service_file(cluster = cluster)
 

@@ -93,13 +93,9 @@ Applications connect to ${cluster.entryPoint().title()}, database `${cluster.dat
 @endif
 
 
-Set timeouts in your applications. Otherwise a session can hang ${cluster.single() ? "long after the server has failed" : "long after a failover"}.${cluster.paired() ? " These strings also list the other site, which accepts the writes while it leads." : ""} For libpq-based drivers:
+Give each application its driver's settings from [CONNECT.md](CONNECT.md). Otherwise a session can hang for hours after a host has failed.${cluster.paired() ? " They also list the other site, which accepts the writes while it leads." : ""} For libpq:
 
-    ${cluster.entryPoint().libpqHosts()} dbname=${cluster.database()} user=${cluster.applicationUser()} ${cluster.entryPoint().libpqTimeouts()} target_session_attrs=read-write${cluster.entryPoint().libpqTls().replace("secrets/", "")}
-
-`tcp_user_timeout` closes a session that was waiting for a response when the leader's host failed. Without this setting, the session hangs until the client's kernel gives up, which takes up to 15 minutes. However, the timeout also closes a session if the server accepts no data for 15 s, for example while `COPY` waits for a lock. Omit the setting if that's the bigger risk.
-
-@template.bundle.jdbc_url(cluster = cluster)
+    ${cluster.entryPoint().libpq(cluster.entryPoint().libpqTimeouts())}
 
 @if(cluster.entryPoint().multiHost() && cluster.direct())
 The driver tries the hosts in order and uses the one that accepts writes. If a host is down, every new connection might wait for its connect timeout first, so use a connection pool.

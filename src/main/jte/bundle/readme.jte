@@ -114,7 +114,7 @@ Test a failover before you go live (2–5 minutes). **This resets the leader's h
 
 ## Next
 
-- [Connect your applications](INSTALL.md#connect-your-applications): connection strings and timeouts${cluster.direct() ? "" : ", reads on port " + Ports.HAPROXY_READ}
+- [Connect your application](CONNECT.md): settings for each driver${cluster.direct() ? "" : ", and [reads on port " + Ports.HAPROXY_READ + "](INSTALL.md#connect-your-applications)"}
 - [INSTALL.md](INSTALL.md): each step in detail, installing without Ansible
 - [OPERATIONS.md](OPERATIONS.md): every task, such as a reboot or a new role
 - [TROUBLESHOOTING.md](TROUBLESHOOTING.md): problems and known bugs, by symptom

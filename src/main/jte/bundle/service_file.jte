@@ -4,7 +4,7 @@
 !{var settings = entry.libpqHosts((site) -> site.unpooled().port()) + " " + entry.libpqTimeouts() + " target_session_attrs=read-write" + entry.libpqTls().replace("secrets/ca.crt", ca);}
 ### Applications without a connection string
 
-Zabbix, MediaWiki and many others have no setting for these timeouts, but libpq also reads them from a service file. Save this as `/etc/pg_service.conf` on the application's server${cluster.tls() ? ", and `secrets/ca.crt` as `" + ca + "`" : ""}. The application's user must be able to read ${cluster.tls() ? "both" : "it"}.
+Zabbix, MediaWiki and many others have no setting for keepalives and timeouts, but libpq also reads them from a service file. Save this as `/etc/pg_service.conf` on the application's server${cluster.tls() ? ", and `secrets/ca.crt` as `" + ca + "`" : ""}. The application's user must be able to read ${cluster.tls() ? "both" : "it"}.
 
     [${cluster.name()}]
     ${settings.replace(" ", "\n    ")}

@@ -5,4 +5,4 @@
 @param String jdbc
 !{var entry = cluster.entryPoint();}
     ${entry.libpqHosts(port)} dbname=${cluster.database()} user=${cluster.applicationUser()} ${entry.libpqTimeouts()} target_session_attrs=${libpq}${entry.libpqTls().replace("secrets/", "")}
-    jdbc:postgresql://${entry.jdbcHosts(port)}/${cluster.database()}?user=${cluster.applicationUser()}&targetServerType=${jdbc}&connectTimeout=${entry.connectSeconds()}&socketTimeout=60&tcpKeepAlive=true${entry.jdbcWait()}${entry.jdbcTls()}${entry.jdbcPooler()}&hostRecheckSeconds=2
+    ${entry.jdbcUrl(port, jdbc)}

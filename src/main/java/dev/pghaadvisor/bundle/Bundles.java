@@ -55,7 +55,7 @@ public final class Bundles {
 	}
 
 	private static List<BundleFile> configOnly(Cluster cluster) {
-		List<BundleFile> files = new ArrayList<>(List.of(page(cluster, "README.md", "config_only")));
+		List<BundleFile> files = new ArrayList<>(List.of(page(cluster, "README.md", "config_only"), page(cluster, "CONNECT.md", "connect")));
 		cluster.hosts().forEach((host) -> files.addAll(placed(host)));
 		return files;
 	}
@@ -84,6 +84,7 @@ public final class Bundles {
 		files.add(BundleFile.runnable("writer.py", Programs.standalone("writer")));
 		files.add(page(cluster, "README.md", "readme"));
 		files.add(page(cluster, "INSTALL.md", "guide"));
+		files.add(page(cluster, "CONNECT.md", "connect"));
 		files.add(page(cluster, "OPERATIONS.md", "operations"));
 		files.add(page(cluster, "TROUBLESHOOTING.md", "trouble"));
 		files.add(BundleFile.plain("topology.json", new TopologyFile(cluster).json()));

@@ -73,7 +73,7 @@ public record EntryPoint(ClusterPlan plan) {
 	}
 
 	/** TLS options of a pgjdbc connection string. */
-	public String jdbcTls() {
+	private String jdbcTls() {
 		return tls() ? "&sslmode=" + sslMode() + "&sslrootcert=ca.crt" : "";
 	}
 
@@ -81,7 +81,7 @@ public record EntryPoint(ClusterPlan plan) {
 	 * Skips host name verification if the certificates have no DNS name for the load
 	 * balancer.
 	 */
-	private String sslMode() {
+	public String sslMode() {
 		return unnamed() ? "verify-ca" : "verify-full";
 	}
 
@@ -101,14 +101,9 @@ public record EntryPoint(ClusterPlan plan) {
 				: "");
 	}
 
-	/**
-	 * The pgjdbc option that disables server-side prepared statements if the pooler
-	 * doesn't support them.
-	 */
-	public String jdbcPooler() {
-		boolean lost = this.plan.shape().addOns().pooler() == AddOns.Pooler.TRANSACTION
-				&& !this.plan.shape().platform().recentPgBouncer();
-		return lost ? "&prepareThreshold=0" : "";
+	/** Returns whether the pooler loses server-side prepared statements. */
+	public boolean losesStatements() {
+		return this.plan.shape().addOns().pooler() == AddOns.Pooler.TRANSACTION && !this.plan.shape().platform().recentPgBouncer();
 	}
 
 	/**
@@ -126,7 +121,7 @@ public record EntryPoint(ClusterPlan plan) {
 	}
 
 	/** pgjdbc has a separate limit of 5 s for the server's first answer. */
-	public String jdbcWait() {
+	private String jdbcWait() {
 		return (holdsClients() && tls()) ? "&sslResponseTimeout=" + connectSeconds() * 1000 : "";
 	}
 
@@ -139,7 +134,7 @@ public record EntryPoint(ClusterPlan plan) {
 		return this.plan.haproxy() == null;
 	}
 
-	private boolean tls() {
+	public boolean tls() {
 		return this.plan.transport() == Transport.TLS;
 	}
 
@@ -168,6 +163,35 @@ public record EntryPoint(ClusterPlan plan) {
 				.map((host) -> host + ":" + port.applyAsInt(site.plan)))
 			.distinct()
 			.collect(Collectors.joining(","));
+	}
+
+	/** Each host and port that can accept writes, as {@code host:port}. */
+	public List<String> targets() {
+		return List.of(jdbcHosts().split(","));
+	}
+
+	/** The libpq connection string for writes, with the given timeouts. */
+	public String libpq(String timeouts) {
+		return "%s dbname=%s user=%s %s target_session_attrs=read-write%s".formatted(libpqHosts(), database(), user(), timeouts, libpqTls().replace("secrets/", ""));
+	}
+
+	/** pgjdbc's URL for writes. Its socketTimeout is only a backstop for the keepalives. */
+	public String jdbcUrl() {
+		return jdbcUrl((site) -> site.write().port(), "primary");
+	}
+
+	public String jdbcUrl(ToIntFunction<ClusterPlan> port, String serverType) {
+		return "jdbc:postgresql://%s/%s?user=%s&targetServerType=%s&connectTimeout=%s&socketTimeout=900&tcpKeepAlive=true"
+			.formatted(jdbcHosts(port), database(), user(), serverType, connectSeconds()) + jdbcWait() + jdbcTls()
+				+ (losesStatements() ? "&prepareThreshold=0" : "") + ((targets().size() > 1) ? "&hostRecheckSeconds=2" : "");
+	}
+
+	public String database() {
+		return this.plan.inventory().database().toString();
+	}
+
+	public String user() {
+		return this.plan.inventory().applicationUser().toString();
 	}
 
 }

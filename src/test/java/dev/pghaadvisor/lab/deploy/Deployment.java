@@ -233,13 +233,13 @@ public final class Deployment {
 	 * works outside the admin's home directory.
 	 */
 	public String driversAddress(String role) {
-		return inBundle("grep -o 'jdbc:postgresql://[^ ]*' INSTALL.md | head -n 1").run()
+		return inBundle("grep -o 'jdbc:postgresql://[^\"]*' CONNECT.md | head -n 1").run()
 			.orThrow()
 			.strip()
 			.replace("sslrootcert=ca.crt", "sslrootcert=" + this.servers.place(AUTHORITY))
 			.replaceFirst("/[^/?]+[?]user=[^&]+", "/" + role + "?user=" + role)
 			.replaceFirst("/[^/?]+[?]user=[^&]+", "/" + role + "?user=" + role)
-			.replace("socketTimeout=60", "socketTimeout=10");
+			.replace("socketTimeout=900", "socketTimeout=10");
 	}
 
 	/** The password that prepare.sh generated for the application. */

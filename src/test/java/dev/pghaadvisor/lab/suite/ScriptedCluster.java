@@ -143,6 +143,12 @@ final class ScriptedCluster implements AutoCloseable {
 						.run()
 						.text()
 						.getBytes(StandardCharsets.UTF_8));
+			case "jars" -> {
+				for (String type : List.of("org.postgresql.Driver", "com.zaxxer.hikari.HikariConfig", "org.slf4j.Logger")) {
+					Path jar = Path.of(origin(ClassUtils.resolveClassName(type, null)));
+					this.servers.give(jar.getFileName().toString(), Files.readAllBytes(jar));
+				}
+			}
 			case "update" -> update();
 			case "bundle" -> generate(name, (words.size() > 2) ? words.get(2) : "full");
 			case "packages" -> this.servers.give("extra.tar",

@@ -1,0 +1,2 @@
+@param dev.pghaadvisor.bundle.EntryPoint entry
+${entry.libpq(entry.libpqTimeouts())}

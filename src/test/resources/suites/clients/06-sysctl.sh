@@ -1,0 +1,10 @@
+# This comes last, because the sysctl affects every driver. The VIP stays away for as long as a slow failover takes.
+dead=$(holder)
+for host in pg1 pg2 pg3; do [ $host = "$dead" ] || on $host 'systemctl stop keepalived'; done
+connect vip.jdbc.{waiting,sending} vip.{hikari,node}.sending
+for host in pg1 pg2 pg3; do
+	[ $host = "$dead" ] || on $host 'systemd-run --on-active=35 --timer-property=AccuracySec=1s systemctl start keepalived'
+done
+lose "$dead"
+freed 'with the sysctl, waiting query' "$failed" 30 vip.jdbc.waiting
+freed 'with the sysctl, query sent after the failure' "$moved" 5 vip.{jdbc,hikari,node}.sending

@@ -26,7 +26,7 @@ public final class Applications implements AutoCloseable {
 	public static final String READER = "reader";
 
 	/** The writers' maximum combined rate. */
-	public static final double WRITES_PER_SECOND = WRITERS.size() * 1000.0 / Traffic.PACE_MILLIS;
+	public static final double WRITES_PER_SECOND = 1000.0 / Traffic.PACE_MILLIS + 1000.0 / Traffic.LOGIN_PACE_MILLIS;
 
 	private final List<Attempt> attempts = new ArrayList<>();
 

@@ -14,15 +14,10 @@ import dev.pghaadvisor.support.Command;
  */
 public final class BackgroundLoad implements AutoCloseable {
 
-	private static final int SCALE = 20;
+	public static final Size BUSY_DATABASE = new Size(20, 8, 100);
 
-	private static final int CLIENTS = 8;
-
-	private static final int RATE = 100;
-
-	/** Describes the load for a recording. */
-	public static final String WORDS = "pgbench at scale %d (300 MB), %d clients, limited to %d transactions a second"
-		.formatted(SCALE, CLIENTS, RATE);
+	/** Leaves the processors enough room, so that they don't blur a comparison. */
+	public static final Size LIGHT = new Size(3, 2, 10);
 
 	/** pgbench never reconnects, so it is restarted after each failure. */
 	private static final String SCRIPT = """
@@ -44,15 +39,15 @@ public final class BackgroundLoad implements AutoCloseable {
 	}
 
 	/** Loads the data, then starts the clients. */
-	public static BackgroundLoad start(Servers servers, ClusterPlan plan, ClientEndpoint endpoint, String password) {
+	public static BackgroundLoad start(Servers servers, ClusterPlan plan, ClientEndpoint endpoint, String password, Size size) {
 		String target = "%s dbname=%s user=%s connect_timeout=3 tcp_user_timeout=5000 keepalives_idle=2 keepalives_interval=1"
 			.formatted(endpoint.libpq(), plan.inventory().database(), plan.inventory().applicationUser());
-		servers.as("pgbench -q -i -I dtGvp -s %d '%s'".formatted(SCALE, target))
+		servers.as("pgbench -q -i -I dtGvp -s %d '%s'".formatted(size.scale(), target))
 			.with("PGPASSWORD", password)
 			.within(900)
 			.run()
 			.orThrow();
-		return new BackgroundLoad(servers.as(SCRIPT.formatted(CLIENTS, RATE, target)), password);
+		return new BackgroundLoad(servers.as(SCRIPT.formatted(size.clients(), size.rate(), target)), password);
 	}
 
 	/** Returns whether pgbench has committed within the last two seconds. */
@@ -63,6 +58,15 @@ public final class BackgroundLoad implements AutoCloseable {
 	@Override
 	public void close() {
 		this.feed.close();
+	}
+
+	public record Size(int scale, int clients, int rate) {
+
+		/** Describes the load for a recording. */
+		public String words() {
+			return "pgbench at scale %d (%d MB), %d clients, limited to %d transactions a second".formatted(this.scale, 15 * this.scale, this.clients, this.rate);
+		}
+
 	}
 
 }

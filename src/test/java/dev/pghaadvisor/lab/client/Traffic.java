@@ -18,14 +18,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A standalone program that simulates a cluster's applications. One client writes through
- * a pool, one connects for each transaction, and one reads. Each client makes 20
- * sequential attempts per second. The clients don't retry or check error codes. All
+ * a pool, one connects for each transaction, and one reads. The pool makes 20
+ * sequential attempts per second, and the others 4. The clients don't retry or check error codes. All
  * clients use the timeouts that the bundle's report recommends. The program prints one
  * line for each {@link Attempt}, and another whenever the process itself stalls.
  */
 final class Traffic {
 
 	static final long PACE_MILLIS = 50;
+
+	/** At the pool's pace, TLS and SCRAM alone would keep a core busy. */
+	static final long LOGIN_PACE_MILLIS = 250;
 
 	private static final String TIMEOUTS = "connectTimeout=2&loginTimeout=3&socketTimeout=5&tcpKeepAlive=true";
 
@@ -127,7 +130,7 @@ final class Traffic {
 			while (true) {
 				number++;
 				attempt(client, number, work);
-				next = Math.max(System.nanoTime(), next + PACE_MILLIS * 1_000_000);
+				next = Math.max(System.nanoTime(), next + (client.equals("pool") ? PACE_MILLIS : LOGIN_PACE_MILLIS) * 1_000_000);
 				sleepUntil(next);
 			}
 		});

@@ -52,7 +52,7 @@ final class WaitingClient {
 			}
 			catch (SQLException ex) {
 				say(name, due, "failed " + Objects.toString(ex.getSQLState(), "none"));
-				LockSupport.parkNanos(Traffic.PACE_MILLIS * 1_000_000L);
+				LockSupport.parkNanos(Traffic.LOGIN_PACE_MILLIS * 1_000_000L);
 			}
 		}
 	}

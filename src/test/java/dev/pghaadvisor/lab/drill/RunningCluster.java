@@ -168,7 +168,7 @@ public final class RunningCluster {
 			if (System.nanoTime() > giveUp) {
 				return false;
 			}
-			Stage.pause(0.25);
+			Stage.pause(1);
 		}
 		return true;
 	}

@@ -5,7 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 import dev.pghaadvisor.lab.client.Applications;
 import dev.pghaadvisor.lab.client.BackgroundLoad;
@@ -31,7 +31,7 @@ public final class Stage implements AutoCloseable {
 
 	private final FaultInjector faults;
 
-	private final Supplier<BackgroundLoad> loader;
+	private final Function<BackgroundLoad.Size, BackgroundLoad> loader;
 
 	private @Nullable BackgroundLoad load;
 
@@ -41,7 +41,7 @@ public final class Stage implements AutoCloseable {
 		this.plan = plan;
 		this.applications = applications;
 		this.cluster = new RunningCluster(servers, plan, applications);
-		this.loader = () -> BackgroundLoad.start(servers, plan, endpoint, password);
+		this.loader = (size) -> BackgroundLoad.start(servers, plan, endpoint, password, size);
 		this.clients = new DrillClients(servers, plan, this.cluster, endpoint, password);
 		this.faults = new FaultInjector(servers, plan, this.cluster, this.clients);
 	}
@@ -56,8 +56,8 @@ public final class Stage implements AutoCloseable {
 	}
 
 	/** Loads data and adds background traffic to all later drills. */
-	public void keepBusy() {
-		this.load = this.loader.get();
+	public void keepBusy(BackgroundLoad.Size size) {
+		this.load = this.loader.apply(size);
 		// Otherwise the first crash would replay the whole bulk load, which isn't the
 		// traffic under test.
 		this.cluster.mustBecome(this.cluster::healthy, 300, "the replicas follow after the bulk load");

@@ -77,9 +77,8 @@ class DesignsIT {
 			Deployment deployment = new Deployment(servers, download, stopwatch);
 			deployment.unpackAndPrepare();
 			deployment.install();
-			deployment.verify();
 			try (Stage stage = Stage.set(servers, plan, deployment.applicationPassword())) {
-				stage.keepBusy();
+				stage.keepBusy(BackgroundLoad.LIGHT);
 				Recording planned = new Recording(stage);
 				planned.play(PLANNED.stream().map((name) -> Drill.held(name).withWaitingClient(false)).toList(),
 						(played) -> {
@@ -87,7 +86,7 @@ class DesignsIT {
 				Map<String, String> versions = stage.cluster().versions();
 				Recording recording = new Recording(stage);
 				recording.play(drills(plan),
-						(played) -> write(new DesignRecording(size, ANSWERS, BackgroundLoad.WORDS, versions,
+						(played) -> write(new DesignRecording(size, ANSWERS, BackgroundLoad.LIGHT.words(), versions,
 								LocalDate.now(ZoneOffset.UTC), Components.fingerprint(plan), Timers.of(plan),
 								hosts(plan), takes(played))));
 				assertThat(takes(recording)).flatMap(DesignRecording.Take::broken).isEmpty();

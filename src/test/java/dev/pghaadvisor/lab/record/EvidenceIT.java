@@ -12,6 +12,7 @@ import dev.pghaadvisor.lab.Lab;
 import dev.pghaadvisor.lab.LabOption;
 import dev.pghaadvisor.lab.OnTheApplication;
 import dev.pghaadvisor.lab.Stopwatch;
+import dev.pghaadvisor.lab.client.BackgroundLoad;
 import dev.pghaadvisor.lab.deploy.Deployment;
 import dev.pghaadvisor.lab.deploy.Download;
 import dev.pghaadvisor.lab.drill.Stage;
@@ -55,7 +56,7 @@ class EvidenceIT {
 			deployment.install();
 			deployment.verify();
 			try (Stage stage = Stage.set(servers, recorded.plan(), deployment.applicationPassword())) {
-				stage.keepBusy();
+				stage.keepBusy(BackgroundLoad.BUSY_DATABASE);
 				EvidenceFile file = new EvidenceFile(EvidenceFolders.fileOf(recorded), recorded.plan(),
 						recorded.options(), recorded.altered(), Components.fingerprint(recorded.plan()),
 						stage.cluster().versions());

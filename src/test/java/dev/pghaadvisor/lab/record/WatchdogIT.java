@@ -36,8 +36,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Checks that when Patroni hangs on the leader, the watchdog resets the host before
- * another member takes over, with softdog and then with a device. The first database host is a virtual machine with a
- * watchdog, set up as in the README. The other hosts are containers without a watchdog.
+ * another member takes over, with softdog and then with a device. The first database host
+ * is a virtual machine with a watchdog, set up as in the README. The other hosts are
+ * containers without a watchdog.
  */
 @Lab
 @Requires({ Requirement.LAB, Requirement.QEMU })
@@ -67,11 +68,11 @@ class WatchdogIT {
 		soft.put("watchdog", "softdog");
 		Stopwatch stopwatch = new Stopwatch("watchdog");
 		try (Servers servers = Servers.boot(plan)) {
-			Deployment deployment = new Deployment(servers, Download.of(this.application, soft),
-					stopwatch);
+			Deployment deployment = new Deployment(servers, Download.of(this.application, soft), stopwatch);
 			deployment.unpackAndPrepare();
 			deployment.install();
-			assertThat(deployment.playbook("verify.yml", "verify.yml in containers")).contains("pg1 has no working watchdog");
+			assertThat(deployment.playbook("verify.yml", "verify.yml in containers"))
+				.contains("pg1 has no working watchdog");
 			deployment.change("ansible-playbook status.yml | grep 'Watchdog *NOT armed'");
 			Deployment changed = deployment.with(Download.of(this.application, guarded), "guarded");
 			changed.unpackAndPrepareFrom(deployment);
@@ -81,10 +82,14 @@ class WatchdogIT {
 			servers.powerOff(first);
 			try (VirtualMachine machine = servers.virtualise(first, address)) {
 				awaitBoot(servers, address);
-				servers.on(address, "systemctl stop patroni && modprobe -r softdog i6300esb && systemctl start patroni").within(300).run().orThrow();
+				servers.on(address, "systemctl stop patroni && modprobe -r softdog i6300esb && systemctl start patroni")
+					.within(300)
+					.run()
+					.orThrow();
 				int resets = events(machine, "RESET").size();
 				// dpkg-reconfigure runs the package's scripts, as an update does.
-				for (String routine : List.of("systemctl stop patroni", "systemctl restart patroni", "dpkg-reconfigure -f noninteractive patroni")) {
+				for (String routine : List.of("systemctl stop patroni", "systemctl restart patroni",
+						"dpkg-reconfigure -f noninteractive patroni")) {
 					lead(servers, first, address, other, stopwatch, machine);
 					assertThat(watchdog(servers, address)).isEqualTo("Software Watchdog\nactive\n");
 					servers.on(address, routine).within(300).run().orThrow();
@@ -127,15 +132,24 @@ class WatchdogIT {
 	}
 
 	private static List<Double> events(VirtualMachine machine, String name) {
-		return machine.events().stream().filter((event) -> event.name().equals(name)).map(VirtualMachine.Event::second).toList();
+		return machine.events()
+			.stream()
+			.filter((event) -> event.name().equals(name))
+			.map(VirtualMachine.Event::second)
+			.toList();
 	}
 
-	/** Freezes Patroni on the virtual machine, and expects this event before another member leads. */
+	/**
+	 * Freezes Patroni on the virtual machine, and expects this event before another
+	 * member leads.
+	 */
 	private static Map<String, Double> hang(Servers servers, ClusterPlan plan, VirtualMachine machine, String event) {
 		double frozen = System.currentTimeMillis() / 1000.0;
 		servers.on(plan.hosts().get(0).address().toString(), "kill -STOP " + MAIN_PROCESS).run().orThrow();
 		double led = whenAnotherLeads(servers, plan, frozen);
-		double reset = events(machine, event).stream().filter((second) -> second > frozen).findFirst()
+		double reset = events(machine, event).stream()
+			.filter((second) -> second > frozen)
+			.findFirst()
 			.orElseThrow(() -> new AssertionError("The host was not reset. Console output:\n" + machine.console()));
 		assertThat(reset).as("reset before " + led).isLessThan(led);
 		return new TreeMap<>(Map.of("resetSecondsAfterPatroniHung", Math.round((reset - frozen) * 10) / 10.0,
@@ -178,8 +192,8 @@ class WatchdogIT {
 		throw new AssertionError("No member became the leader");
 	}
 
-	private static void write(Map<String, Double> softdog, Map<String, Double> device, String kernel, ClusterPlan plan, Servers servers,
-			String address) throws IOException {
+	private static void write(Map<String, Double> softdog, Map<String, Double> device, String kernel, ClusterPlan plan,
+			Servers servers, String address) throws IOException {
 		Map<String, Object> record = new LinkedHashMap<>();
 		record.put("recorded", LocalDate.now(ZoneOffset.UTC).toString());
 		record.put("machine", "QEMU, software emulation");

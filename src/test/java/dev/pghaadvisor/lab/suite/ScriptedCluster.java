@@ -144,7 +144,8 @@ final class ScriptedCluster implements AutoCloseable {
 						.text()
 						.getBytes(StandardCharsets.UTF_8));
 			case "jars" -> {
-				for (String type : List.of("org.postgresql.Driver", "com.zaxxer.hikari.HikariConfig", "org.slf4j.Logger")) {
+				for (String type : List.of("org.postgresql.Driver", "com.zaxxer.hikari.HikariConfig",
+						"org.slf4j.Logger")) {
 					Path jar = Path.of(origin(ClassUtils.resolveClassName(type, null)));
 					this.servers.give(jar.getFileName().toString(), Files.readAllBytes(jar));
 				}

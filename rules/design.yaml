@@ -24,7 +24,7 @@
 - id: intolerant-clients-get-full
   when: { failover-errors: [not-tolerated] }
   then: { require: full }
-  because: HAProxy tells a waiting application within seconds that the leader has died, as long as HAProxy's own host survives. No design keeps connections alive during a failover, so your application must still retry.
+  because: A broken connection is an incident for you, so applications should learn of a failure quickly. No design keeps connections alive during a failover, so they must still retry.
   sources: [article, designs]
 # --- the simple design is enough ---
 - id: drivers-need-no-router
@@ -46,27 +46,27 @@
 - id: mission-critical-favours-full
   when: { criticality: [mission-critical] }
   then: { favour: { design: full, weight: 9 } }
-  because: You can't work without this database, and one application that hangs after a failover prolongs the outage.
-  sources: [article, designs]
+  because: You can't work without this database, so routing is worth a layer of its own.
+  sources: [article, judgement]
 - id: strict-sla-favours-full
   when: { availability: ["99.95", "99.99", "99.999"] }
   then: { favour: { design: full, weight: 9 } }
-  because: Your SLA leaves no time to find and restart applications that hang after a failover.
+  because: Your availability target leaves little time for a redesign later.
   sources: [article, judgement]
 - id: revenue-favours-full
   when: { criticality: [revenue] }
   then: { favour: { design: full, weight: 6 } }
-  because: Every minute of downtime costs money, including the minutes until someone restarts a hanging application.
-  sources: [article, designs]
+  because: Downtime costs you money, so the cluster should be able to grow without a redesign.
+  sources: [article, judgement]
 - id: business-favours-full
   when: { criticality: [business] }
   then: { favour: { design: full, weight: 6 } }
-  because: Downtime affects your business, so don't rely on every application having the right timeouts.
-  sources: [article, designs]
+  because: Your business depends on this database, so leave it room to grow.
+  sources: [article, judgement]
 - id: large-workload-favours-full
   when: { workload: [large] }
   then: { favour: { design: full, weight: 4 } }
-  because: A large database is likely to need its replicas for reads, which takes HAProxy's read port.
+  because: Your database is large, so it is likely to outgrow one server.
   sources: [article, judgement]
 - id: lab-favours-simple
   when: { criticality: [lab] }
@@ -76,7 +76,7 @@
 - id: internal-favours-simple
   when: { criticality: [internal] }
   then: { favour: { design: simple, weight: 2 } }
-  because: For an internal tool, easy maintenance matters more than an occasional application that needs a restart.
+  because: For an internal tool, easy maintenance matters more than room to grow.
   sources: [article, judgement]
 - id: best-effort-favours-simple
   when: { availability: [best-effort] }

@@ -1,10 +1,11 @@
 @import dev.pghaadvisor.report.ReportView
 @import static dev.pghaadvisor.report.Markdown.*
 @param ReportView view
+@param String why = ""
 !{var haproxy = view.decision().haproxy();}
 @if(haproxy != null)
 
-${view.facts().suggested() ? "For the setup shown here: " : ""}**${text(haproxy.title().english())}.** ${text(haproxy.effect().english())}
+${view.facts().suggested() ? "For the setup shown here: " : ""}**${text(haproxy.title().english())}.** ${why.isEmpty() ? "" : text(why) + " "}${text(haproxy.effect().english())}
 @if(!haproxy.flips().isEmpty())
 
 ${"\n" + haproxy.unless().english()}:

@@ -2,14 +2,16 @@
 @import static dev.pghaadvisor.report.Markdown.*
 @param ReportView view
 !{var brief = view.brief();}
+!{var why = (String.join(" ", brief.why().stream().map(String::valueOf).toList()) + " " + view.advised()).strip();}
+!{boolean opens = view.decision().haproxy() != null && !view.facts().suggested();}
 # ${text(view.headline())}
 
-@template.haproxy(view = view)
+@template.haproxy(view = view, why = opens ? why : "")
 
 @if(view.design() == null)
 ${text(view.summary())}
 @else
-**Why:** ${text((String.join(" ", brief.why().stream().map(String::valueOf).toList()) + " " + view.advised()).strip())}
+${opens ? "" : "**Why:** " + text(why)}
 ${"\n\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", "\n")}
 @if(brief.examples())
 

@@ -5,11 +5,11 @@
 ${view.headline()}
 
 @if(view.decision().haproxy() != null)
-${view.decision().haproxy().title().english()}. ${view.decision().haproxy().effect().english()}
+${view.decision().haproxy().title().english()}. ${(view.why() + " " + view.advised()).strip()} ${view.decision().haproxy().effect().english()}
 
 @endif
 ${view.summary()}
-@if(!(view.why() + view.advised()).isBlank())
+@if(view.decision().haproxy() == null && !(view.why() + view.advised()).isBlank())
 
 ${(view.why() + " " + view.advised()).strip()}
 @endif

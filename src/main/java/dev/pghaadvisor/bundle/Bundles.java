@@ -55,7 +55,8 @@ public final class Bundles {
 	}
 
 	private static List<BundleFile> configOnly(Cluster cluster) {
-		List<BundleFile> files = new ArrayList<>(List.of(page(cluster, "README.md", "config_only"), page(cluster, "CONNECT.md", "connect")));
+		List<BundleFile> files = new ArrayList<>(
+				List.of(page(cluster, "README.md", "config_only"), page(cluster, "CONNECT.md", "connect")));
 		cluster.hosts().forEach((host) -> files.addAll(placed(host)));
 		return files;
 	}

@@ -8,8 +8,9 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.text.Message;
 
 /**
- * "Connect your application": for each driver, the settings that end a wait for a dead host. Pages and zips show the same
- * ones, and the lab's suite {@code clients} runs them as printed.
+ * "Connect your application": for each driver, the settings that end a wait for a dead
+ * host. Pages and zips show the same ones, and the lab's suite {@code clients} runs them
+ * as printed.
  *
  * @param notes what applies to every driver
  */
@@ -31,13 +32,18 @@ public record ClientSettings(List<Message> notes, List<Driver> drivers) {
 		List<Message> notes = new ArrayList<>(List.of(Message.of("connect.why"),
 				Message.of("connect.password").then(entry.tls() ? Message.of("connect.authority") : Message.NONE)));
 		if (plan.shape().entry().balanced()) {
-			notes.add((entry.unnamed() ? Message.of("connect.balancer") : Message.NONE).then(Message.of("connect.behind-balancer")));
+			notes.add((entry.unnamed() ? Message.of("connect.balancer") : Message.NONE)
+				.then(Message.of("connect.behind-balancer")));
 		}
 		if (entry.targets().size() > 1) {
 			notes.add(Message.of("connect.hosts"));
 		}
-		return new ClientSettings(notes, DRIVERS.stream().map((id) -> new Driver(id, Message.of("connect." + id),
-				Templates.render("clients/" + id, Map.of("entry", entry)).strip(), Message.of("connect." + id + ".note"))).toList());
+		return new ClientSettings(notes,
+				DRIVERS.stream()
+					.map((id) -> new Driver(id, Message.of("connect." + id),
+							Templates.render("clients/" + id, Map.of("entry", entry)).strip(),
+							Message.of("connect." + id + ".note")))
+					.toList());
 	}
 
 }

@@ -103,7 +103,8 @@ public record EntryPoint(ClusterPlan plan) {
 
 	/** Returns whether the pooler loses server-side prepared statements. */
 	public boolean losesStatements() {
-		return this.plan.shape().addOns().pooler() == AddOns.Pooler.TRANSACTION && !this.plan.shape().platform().recentPgBouncer();
+		return this.plan.shape().addOns().pooler() == AddOns.Pooler.TRANSACTION
+				&& !this.plan.shape().platform().recentPgBouncer();
 	}
 
 	/**
@@ -172,10 +173,13 @@ public record EntryPoint(ClusterPlan plan) {
 
 	/** The libpq connection string for writes, with the given timeouts. */
 	public String libpq(String timeouts) {
-		return "%s dbname=%s user=%s %s target_session_attrs=read-write%s".formatted(libpqHosts(), database(), user(), timeouts, libpqTls().replace("secrets/", ""));
+		return "%s dbname=%s user=%s %s target_session_attrs=read-write%s".formatted(libpqHosts(), database(), user(),
+				timeouts, libpqTls().replace("secrets/", ""));
 	}
 
-	/** pgjdbc's URL for writes. Its socketTimeout is only a backstop for the keepalives. */
+	/**
+	 * pgjdbc's URL for writes. Its socketTimeout is only a backstop for the keepalives.
+	 */
 	public String jdbcUrl() {
 		return jdbcUrl((site) -> site.write().port(), "primary");
 	}
@@ -183,7 +187,8 @@ public record EntryPoint(ClusterPlan plan) {
 	public String jdbcUrl(ToIntFunction<ClusterPlan> port, String serverType) {
 		return "jdbc:postgresql://%s/%s?user=%s&targetServerType=%s&connectTimeout=%s&socketTimeout=900&tcpKeepAlive=true"
 			.formatted(jdbcHosts(port), database(), user(), serverType, connectSeconds()) + jdbcWait() + jdbcTls()
-				+ (losesStatements() ? "&prepareThreshold=0" : "") + ((targets().size() > 1) ? "&hostRecheckSeconds=2" : "");
+				+ (losesStatements() ? "&prepareThreshold=0" : "")
+				+ ((targets().size() > 1) ? "&hostRecheckSeconds=2" : "");
 	}
 
 	public String database() {

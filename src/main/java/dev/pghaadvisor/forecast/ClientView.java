@@ -29,8 +29,7 @@ final class ClientView {
 		};
 		boolean entry = scenario == Scenario.REPLICA_POWEROFF && shape.design() == Design.FULL
 				&& shape.entryOnDatabaseHosts();
-		return unpooled(scenario, shape, synchronous) + pooled
-				+ (entry ? " " + Messages.text("outage.replica-with-haproxy") : "");
+		return unpooled(scenario, shape, synchronous) + pooled + (entry ? " " + sees("proxy-too") : "");
 	}
 
 	private static String unpooled(Scenario scenario, Shape shape, boolean synchronous) {
@@ -42,17 +41,14 @@ final class ClientView {
 					? "New connections hang for up to 2 s each and then close. Open sessions close immediately, "
 							+ "with error 57P02 or without an error code. All clients have to reconnect."
 					: "New connections are refused or fail with 57P03 (starting up). Open sessions close immediately.";
-			case LEADER_POWEROFF, LEADER_NETSPLIT, SITE_CUT -> full
-					? "Queries hang for about 3 s until HAProxy marks the leader down. Sessions are then closed, "
-							+ "even for clients without timeouts. New connections are accepted and then closed immediately."
-							+ FEW_READ_ONLY
-					: hostFailed(entry)
-							+ " Open sessions hang until the client times out. Without tcp_user_timeout, the hang can last "
-							+ "far longer than the outage.";
+			case LEADER_POWEROFF, LEADER_NETSPLIT,
+					SITE_CUT ->
+				full ? sees("closed") + ((shape.entryOnDatabaseHosts() || scenario == Scenario.SITE_CUT)
+						? " " + sees("proxy-too") : "") + " New connections are accepted and then closed immediately."
+						+ FEW_READ_ONLY : hostFailed(entry) + " " + sees("hang");
 			case LEADER_PEERCUT -> peercut(synchronous);
-			case LEADER_FREEZE ->
-				"Connections are accepted and then hang. Open sessions hang too, until they time out or "
-						+ "health checks close them." + (full ? FEW_READ_ONLY : "");
+			case LEADER_FREEZE -> "Connections are accepted and then hang. " + (full ? sees("closed") + FEW_READ_ONLY
+					: sees((entry == ClientAccess.KEEPALIVED) ? "hang" : "frozen"));
 			case LEADER_VMPAUSE -> "Clients see the same behaviour as after a power loss. " + (full
 					? "Nothing more happens when the machine resumes, because HAProxy has closed the sessions to "
 							+ "that machine."
@@ -76,7 +72,9 @@ final class ClientView {
 			case REPLICA_POWEROFF -> (synchronous
 					? "If the replica was the synchronous standby, commits hang until Patroni removes it from that "
 							+ "role. The commits then complete. "
-					: "Writers notice nothing. ") + reads(full);
+					: (full && shape.entryOnDatabaseHosts()) ? sees("leader-commits") + " "
+							: "Writers notice nothing. ")
+					+ reads(full);
 			case ETCD_MEMBER_KILL, WITNESS_POWEROFF -> "Clients notice nothing.";
 			case ETCD_QUORUM_LOSS ->
 				"Clients notice nothing as long as every database host is reachable. If a database host is "
@@ -90,9 +88,7 @@ final class ClientView {
 						+ "moment. The first connections after the restart might reach a replica and fail with 25006 "
 						+ "(read-only).";
 			case LB_POWEROFF -> switch (entry) {
-				case KEEPALIVED ->
-					"Sessions hang until the VIP has moved, and then they are reset. New connections time out "
-							+ "until the VIP has moved.";
+				case KEEPALIVED -> sees("hang") + " New connections time out until the VIP has moved.";
 				case CLOUD_LB, EXTERNAL_LB ->
 					"Sessions through that host hang until the load balancer closes them or the client times out."
 							+ " New connections time out until health checks detect the failure.";
@@ -128,6 +124,10 @@ final class ClientView {
 							+ "timeouts.")
 					+ " If the leader changes, a few writes fail with 25006 (read-only).";
 		};
+	}
+
+	private static String sees(String key) {
+		return Messages.text("outage.sees." + key);
 	}
 
 	private static String hostFailed(ClientAccess entry) {

@@ -9,9 +9,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.plan.OtherSite;
-import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +33,7 @@ final class Contrasts {
 		rows.put(Messages.text("tile.outage"), (one) -> one.outage().words());
 		rows.put(text("waiting"), (one) -> text("waiting." + one.waitingQuery().id()));
 		rows.put(text("reads"), (one) -> text("reads." + one.reads().id()));
-		rows.put(text("entry"), (one) -> text("entry." + entry(one.shape())));
+		rows.put(text("other-host"), (one) -> text("other-host." + one.shape().design().id()));
 		rows.put("Planned switchover", (one) -> text(one.shape().holdsClients() ? "held" : "dropped"));
 		rows.put(text("operate"), (one) -> operate(one.shape(), other));
 		return rows.entrySet()
@@ -52,19 +50,6 @@ final class Contrasts {
 
 	private static String text(String key, Object... arguments) {
 		return Messages.text("contrast." + key, arguments);
-	}
-
-	private static String entry(Shape shape) {
-		if (shape.entry().balanced()) {
-			return "balancer";
-		}
-		if (!shape.entryOnDatabaseHosts()) {
-			return "own-hosts";
-		}
-		if (shape.entry() != ClientAccess.KEEPALIVED) {
-			return "drivers";
-		}
-		return (shape.design() == Design.FULL) ? "may-move" : "moves";
 	}
 
 	/** Counts both sites and the backup hosts, as the order does. */

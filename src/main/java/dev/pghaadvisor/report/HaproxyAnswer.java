@@ -12,6 +12,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -21,8 +22,9 @@ import dev.pghaadvisor.text.Message;
  * @param needed whether the rules want HAProxy. The user's hosts or choice can differ
  * @param effect what HAProxy does or would do for this cluster
  * @param flips the most likely single answers that would reverse it
+ * @param unless introduces the flips (since schema 14)
  */
-public record HaproxyAnswer(boolean needed, Message title, Message effect, List<Flip> flips) {
+public record HaproxyAnswer(boolean needed, Message title, Message effect, List<Flip> flips, Message unless) {
 
 	private static final int MOST_FLIPS = 3;
 
@@ -34,12 +36,22 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 			"availability 99.95", "network routed", "drivers single-host", "load-balancer none", "network same-l2",
 			"workload large", "hosts three");
 
-	private static final List<String> TO_SIMPLE = List.of("criticality internal lab", "drivers multi-host",
-			"load-balancer existing", "read-scaling none", "routing none", "failover-errors retried",
-			"availability 99.9", "network same-l2 aws");
+	/**
+	 * Users can't choose what an outage costs or where their servers are, so those
+	 * answers are missing.
+	 */
+	private static final List<String> TO_SIMPLE = List.of("drivers multi-host", "load-balancer existing",
+			"read-scaling none", "routing none", "failover-errors retried");
+
+	/** Facts that we don't question once the user has stated them. */
+	private static final Map<String, String> SETTLED = Map.of("drivers", "single-host", "load-balancer", "none");
+
+	/** This rule decides the design, but the simple one would work. */
+	private static final String PRECAUTION = "intolerant-clients-get-full";
 
 	public HaproxyAnswer {
 		flips = List.copyOf(flips);
+		unless = (unless != null) ? unless : Message.of(needed ? "haproxy.could-skip" : "haproxy.would-need");
 	}
 
 	/**
@@ -62,21 +74,26 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 		Shape shape = cluster.shape();
 		boolean needed = !shape.single() && advice.ruled() == Design.FULL;
 		boolean included = shape.design() == Design.FULL;
-		String title = needed ? (included ? "add" : "add-elsewhere") : (included ? "optional" : "no");
-		return new HaproxyAnswer(needed,
-				Message.of("haproxy." + ((needed && included && recommendation.keepsRunning()) ? "keep" : title)),
-				Message.of("haproxy.effect." + effect(cluster))
-					.then(other.map((one) -> speed(cluster, one)).orElse(Message.NONE)),
-				advice.given().isPresent() ? List.of() : flips(recommendation, shape));
+		boolean essential = advice.findings()
+			.stream()
+			.anyMatch((one) -> one.effect() instanceof Effect.RequireFull && !one.rule().equals(PRECAUTION));
+		String wanted = recommendation.keepsRunning() ? "keep" : essential ? "need" : "recommend";
+		String title = needed ? (included ? wanted : "add-elsewhere") : (included ? "optional" : "no");
+		Message basis = (needed && included && !essential) ? Message.of("haproxy.judged") : Message.NONE;
+		return new HaproxyAnswer(needed, Message.of("haproxy." + title),
+				basis.then(effect(cluster))
+					.then(other.map((one) -> speed(cluster, one)).orElse(Message.NONE))
+					.then(shape.single() ? Message.NONE : Message.of("haproxy.keepalives")),
+				advice.given().isPresent() ? List.of() : flips(recommendation, shape),
+				Message.of(needed ? "haproxy.could-skip" : "haproxy.would-add"));
 	}
 
-	private static String effect(Assessment cluster) {
-		return switch (cluster.waitingQuery()) {
-			case OWN_HOSTS -> (cluster.reads() == ReplicaReads.CONTINUE) ? "own-hosts" : "own-hosts.one-replica";
-			case SHARED_HOSTS, BALANCER -> cluster.waitingQuery().id();
-			case HANGS -> cluster.shape().single() ? "one-server"
-					: (cluster.reads() == ReplicaReads.DRIVERS) ? "drivers" : "keepalived";
-		};
+	private static Message effect(Assessment cluster) {
+		return Message.of(switch (cluster.waitingQuery()) {
+			case OWN_HOSTS, SHARED_HOSTS, BALANCER -> "haproxy.does." + cluster.waitingQuery().id();
+			case HANGS -> cluster.shape().single() ? "haproxy.effect.one-server"
+					: (cluster.reads() == ReplicaReads.DRIVERS) ? "haproxy.does.drivers" : "haproxy.does.keepalived";
+		});
 	}
 
 	/** HAProxy only gains time against the slow health checks of a load balancer. */
@@ -84,7 +101,7 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 		long own = cluster.outage().typical();
 		long others = other.outage().typical();
 		if (cluster.shape().design() == Design.FULL) {
-			return (others - own < NOTICEABLE_SECONDS) ? Message.of("haproxy.speed.same")
+			return (others - own < NOTICEABLE_SECONDS) ? Message.of("haproxy.speed.no-gain")
 					: Message.of("haproxy.speed.gains", others - own);
 		}
 		return (own - others < NOTICEABLE_SECONDS) ? Message.NONE
@@ -109,15 +126,23 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 			.skip(1)
 			.filter((option) -> answers.questionnaire().offers(question, option) && !answers.is(question, option))
 			.map((option) -> answers.with(Map.of(question, option)))
+			.filter((changed) -> other == Design.FULL || canApply(question, answers, changed))
 			.filter((changed) -> recommendation.explanation().design(changed) == other)
 			.findFirst()
 			.map((changed) -> new Flip(Message.of("haproxy.if." + question + "." + changed.option(question)),
 					changed.given()));
 	}
 
-	/** Introduces the flips. */
-	public Message unless() {
-		return Message.of(this.needed ? "haproxy.could-skip" : "haproxy.would-need");
+	/**
+	 * A way to skip HAProxy must neither contradict the user nor change another answer
+	 * unsaid.
+	 */
+	private static boolean canApply(String question, Answers before, Answers after) {
+		boolean settled = before.given().containsKey(question) && before.option(question).equals(SETTLED.get(question));
+		return !settled && after.options()
+			.entrySet()
+			.stream()
+			.allMatch((one) -> one.getKey().equals(question) || before.is(one.getKey(), one.getValue()));
 	}
 
 }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.bundle.ClientSettings;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.report.ReportView.Change;
 import dev.pghaadvisor.report.ReportView.Chosen;
@@ -125,8 +126,13 @@ final class LiveReport implements Report {
 				changes(), warnings(), blockers(), sides(), sizes(), rebuild(), machines(), ports(), settings(),
 				availability(), facts().steps().stream().map(Message::english).toList(), this.recommendation.missing(),
 				(this.plan != null) ? Topology.svg(this.plan) : "", rulesVersion(), generatorVersion(), alternatives(),
-				comparison(), facts(), decision(), this.change,
-				comparison().isEmpty() ? null : Replay.of(Replay.nearest(machines())));
+				comparison(), facts(), decision(), this.change, comparison().isEmpty() ? null : Replay.of(machines()),
+				clientSettings());
+	}
+
+	@Override
+	public @Nullable ClientSettings clientSettings() {
+		return (this.plan != null) ? ClientSettings.of(this.plan) : null;
 	}
 
 	@Override

@@ -9,33 +9,35 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Run;
-import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.forecast.evidence.DesignRecording;
 import dev.pghaadvisor.forecast.evidence.DesignRecording.Take;
 import dev.pghaadvisor.forecast.evidence.DesignTable;
+import dev.pghaadvisor.forecast.evidence.RecordedFailure;
 import dev.pghaadvisor.forecast.evidence.RecordedSetup;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.text.Message;
 import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A recorded power loss on the leader, without and with HAProxy. Each side shows the run
- * with the median write outage.
+ * A recorded failure, without and with HAProxy. Each side shows the run with the median
+ * write outage.
  *
  * @param seconds the length of the time axis
+ * @param failure null in earlier reports, which show a power loss on the leader
  */
-public record Replay(int seconds, LocalDate recorded, List<Side> sides) {
+public record Replay(int seconds, LocalDate recorded, List<Side> sides, @Nullable RecordedFailure failure) {
 
 	/** The time shown after the slower side writes again. */
 	private static final int EPILOGUE = 3;
 
 	/**
 	 * @param proxies the hosts that run HAProxy
-	 * @param failed the host that loses power
+	 * @param failed the host that the failure hits
 	 */
 	@Schema(name = "ReplaySide")
 	public record Side(RecordedSetup setup, List<String> proxies, List<String> databases, String failed,
-			List<Phase> phases, List<Track> tracks) {
+			List<Phase> phases, List<Track> tracks, @Nullable Message conclusion) {
 
 		/** The hosts that can have the VIP. */
 		public List<String> entries() {
@@ -66,7 +68,7 @@ public record Replay(int seconds, LocalDate recorded, List<Side> sides) {
 	/**
 	 * Who leads and who has the VIP, until the next phase. Either can be empty.
 	 *
-	 * @param from seconds since the power loss, which is negative before it
+	 * @param from seconds since the failure, which is negative before it
 	 */
 	public record Phase(double from, String leader, String vip, Message event) {
 
@@ -78,6 +80,11 @@ public record Replay(int seconds, LocalDate recorded, List<Side> sides) {
 
 	/** One client's bar, and how long it went without a result. */
 	public record Track(Message client, ClientLane lane, Message result) {
+
+		public boolean endless() {
+			return this.result.key().equals("designs.hangs");
+		}
+
 	}
 
 	/** The recording of the full design that is closest to these hosts. */
@@ -86,18 +93,45 @@ public record Replay(int seconds, LocalDate recorded, List<Side> sides) {
 				? RecordedSetup.OWN_HOSTS : RecordedSetup.SHARED_HOSTS;
 	}
 
-	public static Replay of(RecordedSetup full) {
+	/**
+	 * The leader loses power. Where it can have the VIP, it does, because that is the
+	 * worse case.
+	 */
+	static Replay of(List<ReportView.Machine> machines) {
+		return of(RecordedFailure.POWER_LOSS,
+				(nearest(machines) == RecordedSetup.OWN_HOSTS) ? RecordedSetup.OWN_HOSTS : RecordedSetup.VIP_ON_LEADER);
+	}
+
+	/**
+	 * @param wanted the full design's setup. The VIP is on a replica if the failure
+	 * wasn't recorded with that one
+	 */
+	public static Replay of(RecordedFailure failure, RecordedSetup wanted) {
+		RecordedSetup full = setups(failure).contains(wanted) ? wanted : RecordedSetup.SHARED_HOSTS;
 		double longest = Stream.of(RecordedSetup.SIMPLE, full)
-			.mapToDouble((setup) -> Math.max(outage(median(setup), Run.TRANSACTION), outage(median(setup), Run.POOL)))
+			.flatMap((setup) -> median(failure, setup).clients().stream())
+			.filter((client) -> !client.stillWaiting())
+			.mapToDouble(DesignRecording.Client::outageSeconds)
 			.max()
 			.orElseThrow();
 		int seconds = FailureChart.axis(longest + EPILOGUE);
 		return new Replay(seconds, full.recording().recorded(),
-				List.of(side(RecordedSetup.SIMPLE, seconds), side(full, seconds)));
+				List.of(side(failure, RecordedSetup.SIMPLE, seconds), side(failure, full, seconds)), failure);
 	}
 
-	private static Take median(RecordedSetup setup) {
-		List<Take> takes = setup.takes(Scenario.LEADER_POWEROFF)
+	public List<RecordedFailure> failures() {
+		return List.of(RecordedFailure.values());
+	}
+
+	/** The setups of the full design that have a recording of a failure. */
+	public static List<RecordedSetup> setups(RecordedFailure failure) {
+		return Stream.of(RecordedSetup.VIP_ON_LEADER, RecordedSetup.SHARED_HOSTS, RecordedSetup.OWN_HOSTS)
+			.filter((setup) -> !failure.takes(setup).isEmpty())
+			.toList();
+	}
+
+	private static Take median(RecordedFailure failure, RecordedSetup setup) {
+		List<Take> takes = failure.takes(setup)
 			.stream()
 			.sorted(Comparator.comparing((take) -> outage(take, Run.TRANSACTION)))
 			.toList();
@@ -108,15 +142,25 @@ public record Replay(int seconds, LocalDate recorded, List<Side> sides) {
 		return take.client(client).orElseThrow().outageSeconds();
 	}
 
-	private static Side side(RecordedSetup setup, int seconds) {
-		Take take = median(setup);
-		return new Side(setup, hosts(setup, Role.HAPROXY), hosts(setup, Role.POSTGRESQL), take.leader(),
-				phases(take, seconds),
-				DesignTable.CLIENTS.stream().map((name) -> track(name, take.client(name), seconds)).toList());
+	private static Side side(RecordedFailure failure, RecordedSetup setup, int seconds) {
+		Take take = median(failure, setup);
+		return new Side(setup, hosts(setup, Role.HAPROXY), hosts(setup, Role.POSTGRESQL),
+				(failure == RecordedFailure.SWITCHOVER) ? "" : take.failed(), phases(failure, take, seconds),
+				DesignTable.CLIENTS.stream().map((name) -> track(name, take.client(name), seconds)).toList(),
+				conclusion(take));
+	}
+
+	private static Message conclusion(Take take) {
+		DesignRecording.Client query = take.client(DesignRecording.WAITING).orElseThrow();
+		double outage = outage(take, Run.TRANSACTION);
+		int readOnly = take.clients().stream().mapToInt(DesignRecording.Client::readOnlyErrors).sum();
+		return ((outage < 1) ? Message.of("replay.writes-go-on") : Message.of("replay.writes-stop", Math.round(outage)))
+			.then(Message.of(query.stillWaiting() ? "replay.stranded" : "replay.not-stranded"))
+			.then((readOnly > 0) ? Message.of("replay.read-only", readOnly) : Message.NONE);
 	}
 
 	private static Track track(String name, Optional<DesignRecording.Client> client, int seconds) {
-		return new Track(Message.of("designs.row." + name),
+		return new Track(DesignTable.title(name),
 				ClientLane.of(name, client.map(DesignRecording.Client::saw).orElse(""), seconds),
 				DesignTable.gap(client.stream().toList()));
 	}
@@ -132,19 +176,24 @@ public record Replay(int seconds, LocalDate recorded, List<Side> sides) {
 	}
 
 	/**
-	 * The lab only notices a power loss at its next check, so the failed host is left out
+	 * The lab only notices a failure at its next check, so the failed host is left out
 	 * from the fault on.
 	 */
-	private static List<Phase> phases(Take take, int seconds) {
-		String failed = take.leader();
+	private static List<Phase> phases(RecordedFailure failure, Take take, int seconds) {
+		String failed = take.failed();
+		String off = failure.cutsPower() ? failed : "";
 		DesignRecording.Moment before = take.moments().get(0);
 		List<Phase> phases = new ArrayList<>(List.of(
-				new Phase(before.at(), failed, first(before.vip(), ""), Message.of("replay.event.leads", failed)),
-				new Phase(0, "", first(before.vip(), failed), Message.of("replay.event.fails", failed))));
+				new Phase(before.at(), take.leader(), first(before.vip(), ""),
+						Message.of("replay.event.leads", take.leader())),
+				new Phase(0, first(before.leaders(), failed), first(before.vip(), off),
+						Message.of("replay.event." + failure.id(), failed))));
 		for (DesignRecording.Moment moment : take.moments()) {
 			Phase last = phases.get(phases.size() - 1);
 			String leader = first(moment.leaders(), failed);
-			String vip = first(moment.vip(), failed);
+			// A host that is cut off keeps the VIP for a while, but clients follow the
+			// newer announcement.
+			String vip = first(moment.vip(), (moment.vip().size() > 1) ? failed : off);
 			if (moment.at() > 0 && moment.at() < seconds && !(leader.equals(last.leader()) && vip.equals(last.vip()))) {
 				phases.add(new Phase(moment.at(), leader, vip, event(last, leader, vip)));
 			}
@@ -166,6 +215,10 @@ public record Replay(int seconds, LocalDate recorded, List<Side> sides) {
 	/** The seconds to label on the axis. */
 	public List<Integer> ticks() {
 		return IntStream.rangeClosed(0, this.seconds / 10).mapToObj((step) -> step * 10).toList();
+	}
+
+	public String template() {
+		return (this.failure != null) ? "report/replay" : "report/earlier-replay";
 	}
 
 }

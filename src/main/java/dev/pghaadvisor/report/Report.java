@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.bundle.ClientSettings;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.report.ReportView.Change;
 import dev.pghaadvisor.report.ReportView.Chosen;
@@ -86,6 +87,8 @@ public interface Report {
 	Decision decision();
 
 	@Nullable ClusterChange clusterChange();
+
+	@Nullable ClientSettings clientSettings();
 
 	/** Returns whether the cluster has one member, so that nothing fails over. */
 	boolean single();

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Remedy;
+import dev.pghaadvisor.bundle.ClientSettings;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Finding;
@@ -62,6 +63,8 @@ import org.jspecify.annotations.Nullable;
  * (since schema 11)
  * @param replay the recorded power loss in both designs, or null without failover (since
  * schema 13)
+ * @param clientSettings how applications connect, or null without a cluster (since schema
+ * 14)
  */
 public record ReportView(int schema, @Nullable String design, String headline, String summary, String why,
 		String margin, String advised, List<Tile> tiles, String cluster, CoverPage sheet, List<GivenAnswer> answers,
@@ -70,7 +73,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		List<Port> ports, List<Chosen> settings, @Nullable Budget availability, List<String> steps,
 		List<String> missing, String topology, String rulesVersion, String generatorVersion, Alternatives alternatives,
 		List<Contrast> comparison, Facts facts, Decision decision, @Nullable ClusterChange clusterChange,
-		@Nullable Replay replay) implements Report {
+		@Nullable Replay replay, @Nullable ClientSettings clientSettings) implements Report {
 
 	/** The current schema version. */
 	static final int SCHEMA = 13;

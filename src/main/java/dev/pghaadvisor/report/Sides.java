@@ -52,8 +52,9 @@ final class Sides {
 					"No extra hop to the database");
 			case OWN_HOSTS,
 					SHARED_HOSTS ->
-				List.of(Messages.text("side.closes"), (cluster.reads() == ReplicaReads.CONTINUE)
-						? "Reads from replicas continue during a failover" : "A separate port for reads",
+				List.of(Messages.text("side.closes"),
+						(cluster.reads() == ReplicaReads.CONTINUE && !cluster.shape().entryOnDatabaseHosts())
+								? "Reads from replicas continue during a failover" : "A separate port for reads",
 						"Routing doesn't depend on the entry point");
 		};
 	}

@@ -1,12 +1,20 @@
 package dev.pghaadvisor.forecast;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.evidence.DesignRecording;
 import dev.pghaadvisor.forecast.evidence.DesignRecording.Client;
+import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.forecast.evidence.RecordedFailure;
 import dev.pghaadvisor.forecast.evidence.RecordedSetup;
 import dev.pghaadvisor.report.Replay;
+import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,17 +28,16 @@ import static org.assertj.core.api.Assertions.within;
  */
 class DesignClaimsTests {
 
-	private static List<Client> afterPowerLoss(RecordedSetup setup, String client) {
-		List<Client> runs = setup.takes(Scenario.LEADER_POWEROFF)
-			.stream()
-			.map((take) -> take.client(client).orElseThrow())
-			.toList();
-		assertThat(runs).hasSize(3);
-		return runs;
+	private static List<Client> runs(RecordedFailure failure, RecordedSetup setup, String client) {
+		return failure.takes(setup).stream().flatMap((take) -> take.client(client).stream()).toList();
 	}
 
-	private static double median(RecordedSetup setup) {
-		return afterPowerLoss(setup, Run.TRANSACTION).stream().mapToDouble(Client::outageSeconds).sorted().toArray()[1];
+	private static double median(RecordedFailure failure, RecordedSetup setup) {
+		return runs(failure, setup, Run.TRANSACTION).stream().mapToDouble(Client::outageSeconds).sorted().toArray()[1];
+	}
+
+	private static String manual() throws IOException {
+		return Files.readString(Path.of("docs/simple-or-full.md"));
 	}
 
 	@Test
@@ -42,30 +49,102 @@ class DesignClaimsTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = "SIMPLE", mode = EnumSource.Mode.EXCLUDE)
-	void keepalivedAloneFailsOverAboutAsFast(RecordedSetup setup) {
-		assertThat(median(RecordedSetup.SIMPLE)).isCloseTo(median(setup), within(3.0));
+	@EnumSource
+	void everyFailureRanThreeTimesAndLostNoCommit(RecordedFailure failure) {
+		assertThat(Replay.setups(failure)).contains(RecordedSetup.SHARED_HOSTS, RecordedSetup.OWN_HOSTS);
+		Stream.concat(Stream.of(RecordedSetup.SIMPLE), Replay.setups(failure).stream())
+			.forEach((setup) -> assertThat(failure.takes(setup)).hasSize(3)
+				.flatMap(DesignRecording.Take::clients)
+				.allMatch((client) -> client.lostWrites() == 0));
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = "OTHER_HOST", mode = EnumSource.Mode.EXCLUDE)
+	void haproxyDoesNotShortenAFailover(RecordedFailure failure) {
+		assertThat(Replay.setups(failure)).allSatisfy((setup) -> assertThat(median(failure, RecordedSetup.SIMPLE))
+			.isCloseTo(median(failure, setup), within(3.0)));
 	}
 
 	@ParameterizedTest
 	@EnumSource(names = { "SHARED_HOSTS", "OWN_HOSTS" })
 	void aSurvivingHaproxyClosesAWaitingQueryAndKeepsReadsWorking(RecordedSetup setup) {
-		assertThat(afterPowerLoss(setup, DesignRecording.WAITING)).allMatch((run) -> run.longestHangSeconds() < 10);
-		assertThat(afterPowerLoss(setup, Run.READER)).allMatch((run) -> run.outageSeconds() < 2);
+		for (RecordedFailure failure : List.of(RecordedFailure.POWER_LOSS, RecordedFailure.FREEZE)) {
+			assertThat(runs(failure, setup, DesignRecording.WAITING)).allMatch((run) -> run.longestHangSeconds() < 10);
+			assertThat(runs(failure, setup, Run.READER)).allMatch((run) -> run.outageSeconds() < 2);
+		}
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "SIMPLE", "VIP_ON_LEADER" })
-	void aQueryHangsIfItsEntryPointDies(RecordedSetup setup) {
-		assertThat(afterPowerLoss(setup, DesignRecording.WAITING)).allMatch(Client::stillWaiting);
+	@EnumSource
+	void aClientWithDefaultsHangsExactlyIfTheDeadHostHadTheVip(RecordedSetup setup) {
+		assertThat(Stream.of(RecordedFailure.POWER_LOSS, RecordedFailure.OTHER_HOST)
+			.flatMap((failure) -> failure.takes(setup).stream()))
+			.anyMatch((take) -> take.moments().get(0).vip().contains(take.failed()))
+			.allSatisfy((take) -> assertThat(take.client(DesignRecording.WAITING).orElseThrow().stillWaiting())
+				.isEqualTo(take.moments().get(0).vip().contains(take.failed())));
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void ourSettingsLeaveNoClientHanging(RecordedSetup setup) {
+		assertThat(Stream.of(RecordedFailure.values())
+			.flatMap((failure) -> runs(failure, setup, DesignRecording.TUNED).stream())).isNotEmpty()
+			.noneMatch(Client::stillWaiting);
+		assertThat(Stream.of(RecordedFailure.values())
+			.filter(RecordedFailure::cutsPower)
+			.flatMap((failure) -> runs(failure, setup, DesignRecording.TUNED).stream()))
+			.allMatch((run) -> run.longestHangSeconds() < 30);
 	}
 
 	@ParameterizedTest
 	@EnumSource(names = { "SHARED_HOSTS", "OWN_HOSTS" })
-	void theReplayEndsWithANewLeaderThatClientsReach(RecordedSetup setup) {
-		assertThat(Replay.of(setup).sides()).hasSize(2).allSatisfy((side) -> {
+	void onlyTheFullDesignHasASecondHostThatInterruptsWrites(RecordedSetup setup) {
+		assertThat(median(RecordedFailure.OTHER_HOST, RecordedSetup.SIMPLE)).isLessThan(1);
+		assertThat(median(RecordedFailure.OTHER_HOST, setup)).isGreaterThan(1);
+	}
+
+	@Test
+	void theManualCountsTheReadOnlyErrorsOfAllRecordings() throws IOException {
+		assertThat(manual()).contains(
+				"the simple design had them in %s runs, and the full one in %s".formatted(readOnly(Design.SIMPLE, true),
+						readOnly(Design.FULL, true)),
+				"the simple design had them in %s runs, and the full one in %s"
+					.formatted(readOnly(Design.SIMPLE, false), readOnly(Design.FULL, false)));
+	}
+
+	/**
+	 * Counts the runs with unaltered files in which a write reached a read-only server.
+	 */
+	private static String readOnly(Design design, boolean cutOff) {
+		Predicate<String> wanted = (scenario) -> scenario.equals(Scenario.LEADER_PEERCUT.id()) == cutOff;
+		Stream<Integer> compared = Stream.of(RecordedSetup.values())
+			.filter((setup) -> (setup == RecordedSetup.SIMPLE) == (design == Design.SIMPLE))
+			.map(RecordedSetup::recording)
+			.distinct()
+			.flatMap((one) -> one.takes().stream())
+			.filter((take) -> wanted.test(take.scenario()))
+			.map((take) -> take.clients().stream().mapToInt(Client::readOnlyErrors).sum());
+		Stream<Integer> others = Measurements.bundled()
+			.files()
+			.values()
+			.stream()
+			.filter((one) -> one.asShipped() && one.shape().design() == design)
+			.flatMap((one) -> one.drills().stream())
+			.filter((drill) -> wanted.test(drill.scenario()))
+			.flatMap((drill) -> drill.runs()
+				.stream()
+				.collect(Collectors.groupingBy(Run::run, Collectors.summingInt(Run::readOnlyErrors)))
+				.values()
+				.stream());
+		List<Integer> errors = Stream.concat(compared, others).toList();
+		return errors.stream().filter((count) -> count > 0).count() + " of " + errors.size();
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void everyReplayEndsWithALeaderThatClientsReach(RecordedFailure failure) {
+		assertThat(Replay.setups(failure)).flatMap((setup) -> Replay.of(failure, setup).sides()).allSatisfy((side) -> {
 			Replay.Phase last = side.phases().get(side.phases().size() - 1);
-			assertThat(side.phases().get(0).leader()).isEqualTo(side.failed());
 			assertThat(last.leader()).isNotEqualTo(side.failed());
 			assertThat(side.toLeader(last)).isNotEmpty();
 		});

@@ -44,7 +44,7 @@ final class EvidenceDocument {
 
 	/** One failure, with and without HAProxy. */
 	static String designs(DesignTable table) {
-		return table("| " + table.scenario().title() + " | "
+		return table("| " + table.failure().title() + " | "
 				+ join(table.setups().stream().map((setup) -> Messages.text("setup." + setup.id())), " | ") + " |",
 				table.rows()
 					.stream()

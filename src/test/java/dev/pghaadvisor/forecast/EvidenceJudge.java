@@ -104,7 +104,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 			complaints.add(key(drill) + ": two runs share a number, so one excuse would cover both");
 		}
 		runs.forEach((run) -> run.broken().forEach((promise) -> complaints.add(at(drill, run) + promise)));
-		forecast(drill, complaints);
+		forecast(drill, plan, complaints);
 		runs.forEach((run) -> promises(drill, run, plan, complaints));
 		told(drill, runs, plan, complaints);
 		losses(drill, runs, plan, complaints);
@@ -114,10 +114,10 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 	}
 
 	/**
-	 * A recording is always compared with the forecast saved in it. With random packet
+	 * Each run must be within the bounds saved with it. Earlier formulas left out the wait of quorum commit, so its median is compared with the time that reports print today. With random packet
 	 * loss, the median is random too.
 	 */
-	private void forecast(Evidence.Drill drill, List<String> complaints) {
+	private void forecast(Evidence.Drill drill, ClusterPlan plan, List<String> complaints) {
 		Evidence.Expected forecast = drill.forecast();
 		double least = forecast.best() - RESOLUTION;
 		for (Run run : drill.runs().stream().filter(Run::writes).toList()) {
@@ -128,9 +128,10 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 			}
 		}
 		DrillSummary summary = new DrillSummary(drill);
-		double band = Math.max(MEDIAN_SECONDS, MEDIAN_PART * forecast.expected());
+		double expected = this.evidence.timers().quorum() ? today(drill, plan).expected() : forecast.expected();
+		double band = Math.max(MEDIAN_SECONDS, MEDIAN_PART * expected);
 		if (summary.runs() >= ENOUGH_RUNS && summary.scenario() != Scenario.LEADER_LOSSY
-				&& Math.abs(summary.medianOutage() - forecast.expected()) > band) {
+				&& Math.abs(summary.medianOutage() - expected) > band) {
 			Run middle = drill.runs()
 				.stream()
 				.filter(Run::forecast)
@@ -138,7 +139,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 				.orElseThrow();
 			complaints.add(key(drill) + ", run " + middle.run()
 					+ number(": the median of %.2f s is more than %.1f s from %.1f s expected", summary.medianOutage(),
-							band, forecast.expected()));
+							band, expected));
 		}
 	}
 

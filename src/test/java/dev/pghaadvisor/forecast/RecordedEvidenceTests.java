@@ -36,25 +36,16 @@ class RecordedEvidenceTests {
 
 	/** Reasons for accepted failures, each for one run and one broken promise. */
 	private static final Map<String, String> EXCUSED = Map.ofEntries(Map.entry(
-			"debian-13-full-8-preset-shop-files-d8e42f2.json postgres_crash, run 1: the median of 7.50 s is more than 2.0 s from 5.1 s expected",
-			"All three runs are within the forecast, on two fully loaded cores."),
-			Map.entry(
-					"debian-13-full-8-preset-shop-files-d8e42f2.json switchover, run 3: the median of 6.67 s is more than 2.0 s from 4.1 s expected",
+					"debian-13-full-3-defaults.json switchover, run 3: the median of 8.29 s is more than 2.0 s from 6.1 s expected",
 					"All three runs are within the forecast, on two fully loaded cores."),
 			Map.entry(
-					"debian-13-full-3-defaults.json postgres_crash, run 2: the median of 10.64 s is more than 2.0 s from 7.6 s expected",
-					"All three runs are within the forecast, on two fully loaded cores."),
-			Map.entry(
-					"debian-13-full-3-defaults.json switchover, run 3: the median of 8.29 s is more than 2.0 s from 4.1 s expected",
-					"All three runs are within the forecast, on two fully loaded cores."),
-			Map.entry(
-					"debian-13-full-4w-preset-payments.json postgres_crash, run 2: the median of 9.62 s is more than 2.0 s from 5.1 s expected",
+					"debian-13-full-4w-preset-payments.json postgres_crash, run 2: the median of 9.62 s is more than 2.0 s from 7.1 s expected",
 					"All three runs are within the forecast, on two fully loaded cores."),
 			Map.entry(
 					"debian-13-full-4w-preset-payments.json switchover, run 3: the outage of 15.14 s is not within 1.0 to 14.6 s",
 					"The lab's two cores had a load average of 20."),
 			Map.entry(
-					"debian-13-full-4w-preset-payments.json switchover, run 2: the median of 13.00 s is more than 2.0 s from 4.1 s expected",
+					"debian-13-full-4w-preset-payments.json switchover, run 2: the median of 13.00 s is more than 2.0 s from 6.1 s expected",
 					"The lab's two cores had a load average of 20."),
 			Map.entry(
 					"debian-13-full-8-preset-shop.json restart_all, run 1: The cluster was not healthy again within 240 s.",

@@ -243,13 +243,10 @@ class ClaimsTests {
 	void readsOnlyStayUpIfAReplicaIsLeft() {
 		assertThat(view("criticality=revenue&read-scaling=now&reporting=replica", Map.of()).toString())
 			.contains(Messages.text("contrast.reads.stop"))
-			.doesNotContain(Messages.text("haproxy.effect.own-hosts"));
+			.doesNotContain(Messages.text("contrast.reads.continue"));
 		assertThat(SEEDED).filteredOn((one) -> one.assessment().reads() != ReplicaReads.CONTINUE)
 			.isNotEmpty()
-			.noneMatch((one) -> HaproxyAnswer.of(one, one.assessment(), Optional.empty())
-				.effect()
-				.key()
-				.equals("haproxy.effect.own-hosts"));
+			.noneMatch((one) -> Contrasts.of(one).stream().anyMatch((row) -> row.cells().get(0).equals(Messages.text("contrast.reads.continue"))));
 	}
 
 	private static ReportView view(String query, Map<String, ?> inventory) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.bundle.ClientSettings;
 import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -155,8 +156,10 @@ class DocumentsTests {
 						view.decision().order(), List.of(Message.plain(HOSTILE)), List.of(), null,
 						List.of(Message.plain(HOSTILE)), null, List.of(Message.plain(HOSTILE)),
 						new HaproxyAnswer(true, Message.plain(HOSTILE), Message.plain(HOSTILE),
-								List.of(new HaproxyAnswer.Flip(Message.plain(HOSTILE), Map.of())))),
-				null, view.replay());
+								List.of(new HaproxyAnswer.Flip(Message.plain(HOSTILE), Map.of())),
+								Message.plain(HOSTILE))),
+				null, view.replay(), new ClientSettings(List.of(Message.plain(HOSTILE)), List
+					.of(new ClientSettings.Driver(HOSTILE, Message.plain(HOSTILE), HOSTILE, Message.plain(HOSTILE)))));
 	}
 
 	private static String text(byte[] bytes) {

@@ -41,7 +41,7 @@ class HaproxyAnswerTests {
 		assertThat(ALL).isNotEmpty().allSatisfy((one) -> {
 			HaproxyAnswer answer = WRITER.sections(one.withoutAlternatives()).decision().haproxy();
 			Design design = one.plan().shape().design();
-			assertThat(answer.title()).hasToString((design == Design.FULL) ? "Add HAProxy" : "You don't need HAProxy");
+			assertThat(answer.title().english()).matches((design == Design.FULL) ? "(You need|We recommend) HAProxy" : "You don't need HAProxy");
 			assertThat(answer.flips()).hasSizeLessThanOrEqualTo(3)
 				.allSatisfy((flip) -> assertThat(ADVISOR.evaluate(flip.answers(), Map.of()).advice().design())
 					.isEqualTo(design.other()));
@@ -59,6 +59,23 @@ class HaproxyAnswerTests {
 	}
 
 	@Test
+	void aNeedIsToldFromAJudgement() {
+		HaproxyAnswer reads = view(Map.of("read-scaling", "now"), Map.of()).decision().haproxy();
+		assertThat(reads.title() + " " + reads.effect()).startsWith("You need").doesNotContain("judgement");
+		for (String answer : List.of("criticality=business", "criticality=mission-critical", "workload=large", "failover-errors=not-tolerated")) {
+			ReportView view = view(Recommendations.answers("derive=all&" + answer), Map.of());
+			HaproxyAnswer haproxy = view.decision().haproxy();
+			assertThat(haproxy.title() + " " + view.brief().why() + haproxy.effect()).startsWith("We recommend").contains("judgement", "keepalives").doesNotContain("read");
+		}
+	}
+
+	@Test
+	void aWayToSkipHaproxyChangesOneAnswerThatTheUserLeftOpen() {
+		Map<String, String> answers = Recommendations.answers("derive=all&criticality=mission-critical&drivers=single-host");
+		assertThat(view(answers, Map.of()).decision().haproxy().flips()).extracting((flip) -> flip.condition().english()).containsExactly("you already run a load balancer");
+	}
+
+	@Test
 	void aChosenDesignDoesNotChangeTheAnswer() {
 		assertThat(view(Map.of("criticality", "lab"), Map.of("design", "full")).decision().haproxy().title())
 			.hasToString("You don't need HAProxy, but this cluster has it");
@@ -69,7 +86,7 @@ class HaproxyAnswerTests {
 	@Test
 	void theAnswerOnlyClaimsASpeedThatTheForecastsShow() {
 		assertThat(view(Map.of(), Map.of()).decision().haproxy().effect().english())
-			.endsWith("It doesn't make the failover faster.");
+			.contains("Failover isn't faster.");
 		assertThat(
 				view(Map.of("network", "aws", "routing", "advanced"), Map.of()).decision().haproxy().effect().english())
 			.containsPattern("shortens a failover by \\d+ s");
@@ -81,7 +98,7 @@ class HaproxyAnswerTests {
 	void theComparisonFollowsTheEntryPointAndCountsBothSites() {
 		assertThat(view(Map.of("network", "other-cloud"), Map.of()).comparison())
 			.flatExtracting(ReportView.Contrast::cells)
-			.contains("The load balancer stays, and skips that host.")
+			.contains("Your load balancer can do that.")
 			.noneMatch((cell) -> cell.contains("virtual IP"));
 		assertThat(ALL).filteredOn((one) -> !one.plan().shape().single()).allSatisfy((one) -> {
 			ReportView view = WRITER.view(one);

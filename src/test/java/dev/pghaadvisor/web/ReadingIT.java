@@ -78,9 +78,9 @@ class ReadingIT extends BrowserTest {
 		Page reader = open(desktop());
 		reader.navigate(author.url());
 		assertThat(reader.innerText("main"))
-			.containsSubsequence("Proposed by: Platform team", "Created on", "Add HAProxy", "Build the full design",
-					"Meets 4 of 4 requirements", "What to order", "Main risks", "Open decisions",
-					"etcd records the current leader", "Download the files")
+			.containsSubsequence("Proposed by: Platform team", "Created on", "We recommend HAProxy",
+					"Build the full design", "Meets 4 of 4 requirements", "What to order", "Main risks",
+					"Open decisions", "etcd records the current leader", "Download the files")
 			.containsOnlyOnce("Download the files");
 	}
 

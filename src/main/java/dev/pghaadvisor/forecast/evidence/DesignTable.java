@@ -9,41 +9,43 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Run;
-import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.forecast.evidence.DesignRecording.Client;
 import dev.pghaadvisor.text.Message;
 
 /** What each client saw during one failure, with a column for each recorded setup. */
-public record DesignTable(Scenario scenario, List<RecordedSetup> setups, List<Row> rows) {
+public record DesignTable(RecordedFailure failure, List<RecordedSetup> setups, List<Row> rows) {
 
-	public static final List<String> CLIENTS = List.of(Run.TRANSACTION, Run.POOL, DesignRecording.WAITING, Run.READER);
+	public static final List<String> CLIENTS = List.of(Run.TRANSACTION, Run.POOL, DesignRecording.WAITING,
+			DesignRecording.TUNED, Run.READER);
 
 	public record Row(Message title, List<Message> cells) {
 	}
 
 	public static List<DesignTable> of() {
-		return Stream.of(Scenario.LEADER_POWEROFF, Scenario.POSTGRES_CRASH, Scenario.SWITCHOVER)
-			.map(DesignTable::of)
-			.toList();
+		return Stream.of(RecordedFailure.values()).map(DesignTable::of).toList();
 	}
 
-	private static DesignTable of(Scenario scenario) {
+	private static DesignTable of(RecordedFailure failure) {
 		List<RecordedSetup> setups = Stream.of(RecordedSetup.values())
-			.filter((setup) -> !setup.takes(scenario).isEmpty())
+			.filter((setup) -> !failure.takes(setup).isEmpty())
 			.toList();
 		List<List<Client>> columns = setups.stream()
-			.map((setup) -> setup.takes(scenario).stream().flatMap((take) -> take.clients().stream()).toList())
+			.map((setup) -> failure.takes(setup).stream().flatMap((take) -> take.clients().stream()).toList())
 			.toList();
 		List<Row> rows = new ArrayList<>();
 		CLIENTS.forEach((name) -> rows.add(row(name, columns,
 				(all) -> gap(all.stream().filter((client) -> client.client().equals(name)).toList()))));
 		rows.add(row("read-only", columns, (all) -> total(all, Client::readOnlyErrors)));
 		rows.add(row("lost", columns, (all) -> total(all, Client::lostWrites)));
-		return new DesignTable(scenario, setups, rows);
+		return new DesignTable(failure, setups, rows);
 	}
 
 	private static Row row(String id, List<List<Client>> columns, Function<List<Client>, Message> cell) {
-		return new Row(Message.of("designs.row." + id), columns.stream().map(cell).toList());
+		return new Row(title(id), columns.stream().map(cell).toList());
+	}
+
+	public static Message title(String row) {
+		return Message.of("designs.row." + (row.equals(DesignRecording.WAITING) ? "defaults" : row));
 	}
 
 	private static Message total(List<Client> runs, ToIntFunction<Client> count) {
@@ -63,10 +65,10 @@ public record DesignTable(Scenario scenario, List<RecordedSetup> setups, List<Ro
 			return (waiting == runs.size()) ? Message.of("designs.hangs")
 					: Message.of("designs.hangs-sometimes", waiting, runs.size());
 		}
-		Message gap = range(runs, Client::outageSeconds);
-		// For this client, the question is how soon it learns of the failure.
-		return runs.get(0).client().equals(DesignRecording.WAITING)
-				? Message.of("designs.waits", gap, range(runs, Client::longestHangSeconds)) : gap;
+		// For these clients, the question is how soon they learn of the failure.
+		return List.of(DesignRecording.WAITING, DesignRecording.TUNED).contains(runs.get(0).client())
+				? Message.of("designs.longest-wait", range(runs, Client::longestHangSeconds))
+				: range(runs, Client::outageSeconds);
 	}
 
 	private static Message range(List<Client> runs, ToDoubleFunction<Client> seconds) {

@@ -50,8 +50,7 @@ public enum RecordedSetup implements Named {
 		return this.recording.get();
 	}
 
-	/** The runs of one failure, or none if the lab didn't try it on this setup. */
-	public List<DesignRecording.Take> takes(Scenario scenario) {
+	List<DesignRecording.Take> takes(Scenario scenario) {
 		return recording().takes()
 			.stream()
 			.filter((take) -> take.scenario().equals(scenario.id()) && take.vipOnLeader() == this.vipOnLeader)

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.web.landing;
 
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +9,9 @@ import java.util.stream.IntStream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Evaluation;
+import dev.pghaadvisor.forecast.evidence.RecordedFailure;
 import dev.pghaadvisor.forecast.evidence.RecordedSetup;
+import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.report.Replay;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Preset;
@@ -23,6 +26,7 @@ import org.springframework.ui.Model;
 import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestParam;
 
 /** The home page: the question, the replay and the presets. */
 @Controller
@@ -53,20 +57,30 @@ class HomeController {
 		content.put("comparison", comparison);
 		content.put("without", Claim.leadingTo(Design.SIMPLE, this.advisor.ruleBook()));
 		content.put("with", Claim.leadingTo(Design.FULL, this.advisor.ruleBook()));
-		content.put("replay", Replay.of(RecordedSetup.SHARED_HOSTS));
 		return content;
 	}
 
 	/** Returns plain text to command-line clients and HTML to browsers. */
 	@GetMapping("/")
-	Object home(@RequestHeader(name = HttpHeaders.USER_AGENT, defaultValue = "") String userAgent, Model model,
+	Object home(@RequestHeader(name = HttpHeaders.USER_AGENT, defaultValue = "") String userAgent,
+			@RequestParam(defaultValue = "") String failure, @RequestParam(defaultValue = "") String setup, Model model,
 			HttpServletResponse response) {
 		response.addHeader(HttpHeaders.VARY, HttpHeaders.USER_AGENT);
 		if (Help.isFor(userAgent)) {
 			return ResponseEntity.ok().contentType(MediaType.TEXT_PLAIN).body(this.help.text());
 		}
 		model.addAllAttributes(this.content.get());
+		model.addAttribute("replay",
+				Replay.of(chosen(failure, RecordedFailure.POWER_LOSS), chosen(setup, RecordedSetup.VIP_ON_LEADER)));
 		return "home";
+	}
+
+	private static <E extends Enum<E> & Named> E chosen(String id, E otherwise) {
+		return EnumSet.allOf(otherwise.getDeclaringClass())
+			.stream()
+			.filter((one) -> one.id().equals(id))
+			.findFirst()
+			.orElse(otherwise);
 	}
 
 	@GetMapping("/api")

@@ -34,11 +34,19 @@ class LandingPagesTests {
 	void opensWithTheQuestionAndTheReplay() {
 		assertThat(this.mvc.get().uri("/")).bodyText()
 			.containsSubsequence("<h1>Does your Patroni cluster need HAProxy?", "Start with the questions",
-					"class=\"replay\"", "Keepalived alone", "still waiting", "HAProxy on the database hosts",
+					"class=\"replay\"", "Keepalived alone", "with the VIP on the leader", "still waiting", "still waiting",
 					"schematic");
 		assertThat(this.mvc.get().uri("/evidence")).bodyText()
 			.contains("id=\"designs\"", "Debian 13</span> <b class=\"proven\">proven</b>")
 			.containsPattern("Ubuntu[^<]*</span> <b>not tried");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "failure=other-host&setup=vip-on-leader, No client is left hanging, default settings hangs",
+			"failure=power-loss&setup=own-hosts, default settings hangs, No client is left hanging",
+			"failure=typo&setup=simple, default settings hangs, default settings hangs" })
+	void theReplayShowsTheChosenFailureWithBothConclusions(String query, String simple, String full) {
+		assertThat(this.mvc.get().uri("/?" + query)).bodyText().containsSubsequence("Keepalived alone:", simple, "HAProxy:", full);
 	}
 
 	@Test
@@ -49,7 +57,7 @@ class LandingPagesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "SIMPLE, internal drivers balancer, need HAProxy", "FULL, business reads subnets, Add HAProxy" })
+	@CsvSource({ "SIMPLE, internal drivers balancer, need HAProxy", "FULL, business reads subnets, (You need|We recommend) HAProxy" })
 	void eachClaimLeadsToItsAnswer(Design design, String ids, String answer) {
 		List<Claim> claims = Claim.leadingTo(design, RuleBook.bundled());
 		assertThat(claims).extracting(Claim::id).containsExactly(ids.split(" "));

@@ -18,6 +18,7 @@ async def connect(*_, **options):
     @endif
 
 
+
 async def connect_to(address, options):
     url = f"postgresql://${entry.user()}${"@"}{address}/${entry.database()}${entry.tls() ? "?sslmode=" + entry.sslMode() + "&sslrootcert=ca.crt" : ""}"
     connection = await asyncpg.connect(url, timeout=${entry.connectSeconds()}, target_session_attrs="read-write", ${entry.losesStatements() ? "statement_cache_size=0, " : ""}**options)

@@ -85,7 +85,14 @@
 - { question: failure-domains, label: Hardware }
 - question: watchdog
   label: Watchdog
-  derive: { from: criticality, note: from what an outage costs, options: { revenue: by-need, mission-critical: by-need } }
+  derive:
+    from: criticality
+    note: from what an outage costs
+    options: { business: softdog, revenue: by-need, mission-critical: by-need }
+    # No host takes over automatically.
+    cases:
+      - { when: { criticality: [business], hosts: [one] }, then: none }
+      - { when: { criticality: [business], hosts: [two], etcd: [none] }, then: none }
 
 - { question: hosts, place: first }
 - question: backups

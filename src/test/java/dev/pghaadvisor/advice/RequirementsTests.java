@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Requirement;
+import dev.pghaadvisor.plan.settings.Watchdog;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.request.Advised;
@@ -200,6 +201,14 @@ class RequirementsTests {
 		assertThat(view.advised()).isEmpty();
 		assertThat(view.decision().other()).isNotNull();
 		assertThat(view.sides()).extracting(ReportView.Side::hosts).containsExactly(2, 2);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "criticality=internal, NONE, NONE", "criticality=business, SOFTDOG, NONE",
+			"criticality=revenue, SOFTDOG, SOFTDOG", "watchdog=none, NONE, NONE" })
+	void onlyANewClusterGetsAWatchdogThatItDidNotHave(String query, Watchdog fresh, Watchdog running) {
+		assertThat(wizard(query, Map.of()).plan().watchdog()).isEqualTo(fresh);
+		assertThat(wizard(query, Map.of("size", "full-3")).plan().watchdog()).isEqualTo(running);
 	}
 
 }

@@ -76,7 +76,7 @@ rules:
     sources: [judgement]
   - id: three-machines-can-hold-everything
     when: { failover: [automatic], hosts: [three], etcd: [none], sites: [one], backups: [host] }
-    then: { suggest: { message: "The backups need a fourth machine.", change: "If you only have three, choose S3 storage or your own backups. Or run two database hosts, and let the witness keep the backups.", fix: { hosts: two-and-witness, backups: witness } } }
+    then: { suggest: { message: "The backups need a fourth machine.", change: "If you only have three, choose S3 storage or your own backups. Or run two database hosts, and let the witness keep the backups.", fix: { backups: s3 } } }
     because: Backups on a database host would be lost together with its data.
     sources: [judgement]
   - id: third-machine-can-be-a-witness

@@ -27,9 +27,8 @@ rules:
     because: Each transaction can run on a different PostgreSQL connection.
     sources: [pgbouncer]
   - id: pdo-loses-pooled-writes
-    loses-commits: true
     when: { pooler: [transaction] }
-    then: { warn: { message: "PHP's PDO can lose committed transactions in transaction mode, without an error.", change: "If you use PDO, choose session mode or set PDO::PGSQL_ATTR_DISABLE_PREPARES.", harm: serious, fix: { pooler: session } } }
+    then: { warn: { message: "Some older drivers lose writes in transaction mode, without an error.", change: "If you use PDO, choose session mode or set PDO::PGSQL_ATTR_DISABLE_PREPARES.", fix: { pooler: session } } }
     because: Before PHP 8.4 with libpq 17, PDO frees prepared statements with SQL. That statement fails behind PgBouncer, so the following COMMIT rolls back.
     sources: [pgbouncer]
   - id: sessions-reuse-connections

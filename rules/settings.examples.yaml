@@ -216,3 +216,6 @@
 - rule: quorum-commit-reaches-the-other-site
   fires: { replication: quorum, sites: two-and-witness }
   does-not-fire: { replication: quorum, sites: three }
+- rule: reports-hold-up-no-failover
+  fires: { read-scaling: now, read-age: reports }
+  does-not-fire: { read-scaling: now, read-age: minutes }

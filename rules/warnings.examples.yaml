@@ -267,3 +267,9 @@
 - rule: provider-has-no-balancer
   fires: { network: other-cloud, load-balancer: none }
   does-not-fire: { network: other-cloud, load-balancer: existing }
+- rule: sync-continues-alone
+  fires: { replication: sync }
+  does-not-fire: { replication: strict }
+- rule: one-server-has-the-only-copy
+  fires: { hosts: one }
+  does-not-fire: { hosts: three }

@@ -90,7 +90,7 @@
 - id: traffic-control-by-hand
   when: { failover: [automatic], routing: [advanced] }
   then: { warn: { message: "Not included: connection limits and other traffic control.", change: "Add limits per client address to haproxy.cfg and limits per role in PostgreSQL. The read port is already configured." } }
-  because: HAProxy has one port for writes and one for reads. To split reads and writes within one connection, you need an SQL proxy.
+  because: HAProxy has one port for writes and one for reads. To split reads and writes within one connection, you need an SQL proxy. Pgpool-II and PgCat do that.
   sources: [haproxy]
 - id: second-site-by-hand
   when: { sites: [two], hosts: [two-and-witness, three, five, eight-or-more] }
@@ -152,27 +152,35 @@
 - id: async-can-lose-commits
   loses-commits: true
   when: { failover: [automatic], rpo: [minutes, seconds], replication: [by-need] }
-  then: { warn: { message: "You can lose committed transactions if the leader fails.", change: "If you can't accept this loss, answer “None” when asked how much data you can lose. Every commit then waits for a standby.", harm: serious, fix: { rpo: zero } } }
+  then: { warn: { message: "You can lose committed transactions if the leader fails.", change: "If you can't accept this loss, let commits wait for a standby.", harm: serious, fix: { replication: sync } } }
   because: Replication is asynchronous, so the latest writes might exist only on the failed leader. You can lose up to maximum_lag_on_failover plus the WAL written within one ttl. When the old leader comes back, Patroni rewinds it, which discards those writes. To save those writes, copy the old leader's data directory before Patroni starts.
   sources: [patroni-replication]
 - id: synchronous-commits-wait
-  when: { failover: [automatic], rpo: [zero], replication: [by-need], host-failures: [one] }
+  when: { failover: [automatic], rpo: [zero], replication: [by-need, sync], host-failures: [one] }
   then: { warn: { message: "Every commit waits for a standby.", harm: note } }
   because: Each commit needs an extra round trip and a disk flush on the standby. If the standby fails, commits wait until PostgreSQL drops it (wal_sender_timeout). Patroni chooses another standby no later than one loop after the failed standby's key expires (ttl).
   sources: [patroni-replication]
 - id: without-a-standby-one-copy
   loses-commits: true
   only-with-playbooks: true
-  when: { failover: [automatic], rpo: [zero], replication: [by-need, quorum], without-standby: [continue] }
+  denies: rpo
+  when: { failover: [automatic], rpo: [zero], replication: [by-need, sync, quorum], without-standby: [continue] }
   then: { warn: { message: "If no standby is available, writes continue with a single copy.", change: "Monitor whether there is a synchronous standby (verify.yml checks this). If you'd rather stop writes when no standby is available, answer “Stop writing”.", harm: serious, fix: { without-standby: stop } } }
   because: If the leader fails while it has no synchronous standby, no replica is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. The same risk exists for a few seconds after each failover, until Patroni's next loop chooses a standby. A commit can also be missing on the standby if the client cancels the wait (query timeout, Ctrl-C). Setting synchronous_commit to off or local carries the same risk.
   sources: [patroni-replication]
 - id: new-leader-commits-alone
   loses-commits: true
-  when: { failover: [automatic], rpo: [zero], replication: [by-need], without-standby: [continue] }
+  denies: rpo
+  when: { failover: [automatic], rpo: [zero], replication: [by-need, sync], without-standby: [continue] }
   then: { warn: { message: "A leader that fails just after taking over can lose commits.", change: "Answer “Stop writing” to close this gap. CHECKPOINT on a new leader returns once the risk is over.", harm: serious, fix: { without-standby: stop } } }
   because: After a failover or switchover, commits only start to wait for the standby once the new leader's first checkpoint has finished. Patroni shows a synchronous standby before that, and would promote it. A lab run lost two commits this way.
   sources: [postgresql-checkpointer]
+- id: sync-continues-alone
+  loses-commits: true
+  when: { failover: [automatic], replication: [sync], rpo: [minutes, seconds] }
+  then: { warn: { message: "A second failure can lose commits, because writes continue while no standby is available.", change: "Repair a failed standby at once.", fix: { replication: strict } } }
+  because: Strict quorum commit would close this gap. It needs Patroni 4, and a spare replica that isn't reserved for reports.
+  sources: [patroni-replication]
 - id: quorum-commits-wait
   when: { failover: [automatic], replication: [quorum, strict] }
   then: { warn: { message: "Every commit waits for a replica.", harm: note } }
@@ -202,23 +210,29 @@
   then: { warn: { message: "If the first server is lost, you can lose the latest commits.", change: "Watch the standby's lag. It grows while the standby is down or disconnected.", harm: serious } }
   because: Commits don't wait for the standby.
   sources: [postgresql-warm-standby]
+- id: one-server-has-the-only-copy
+  loses-commits: true
+  when: { design: [simple], failover: [manual], hosts: [one] }
+  then: { warn: { message: "If you lose the server, only a backup can bring the database back.", change: "Test a restore, and know where you would get another server.", harm: serious } }
+  because: No other host has a live copy, and the backups lack the latest commits.
+  sources: [postgresql-backup]
 - id: strict-mode-needs-zero-loss
-  when: { failover: [automatic], rpo: [seconds, minutes], replication: [by-need, quorum], without-standby: [stop] }
+  when: { failover: [automatic], rpo: [seconds, minutes], replication: [by-need, sync, quorum], without-standby: [stop] }
   then: { warn: { message: "Writes continue without a standby, because you accept some data loss.", change: "Answer “None” when asked how much data you can lose.", harm: serious, fix: { rpo: zero } } }
   because: This answer only turns on strict mode if you allow no data loss.
   sources: [patroni-replication]
 - id: commits-wait-without-a-standby
-  when: { failover: [automatic], rpo: [zero], replication: [by-need, quorum], without-standby: [stop] }
-  then: { warn: { message: "If no standby is available, every commit waits until one is back.", change: "To continue with a single copy, follow “Commits hang” in the zip. Turning off only synchronous_mode can erase data.", fix: { without-standby: continue } } }
+  when: { failover: [automatic], rpo: [zero], replication: [by-need, sync, quorum], without-standby: [stop] }
+  then: { warn: { message: "Writes stop while no standby is available. Waiting for one cost 11–16% of throughput in our benchmark.", change: "To continue with a single copy, follow “Commits hang” in the zip. Turning off only synchronous_mode can erase data.", harm: serious, fix: { without-standby: continue } } }
   because: Strict mode trades availability for durability. A commit can still be missing on the standby if the client cancels the wait or turns synchronous_commit off.
   sources: [patroni-replication]
 - id: commits-wait-without-a-replica
   when: { failover: [automatic], replication: [strict] }
-  then: { warn: { message: "If no standby is available, every commit waits until one is back.", change: "To continue with a single copy, follow “Commits hang” in the zip. Turning off only synchronous_mode can erase data." } }
+  then: { warn: { message: "Writes stop while no standby is available. Waiting for one cost 11–16% of throughput in our benchmark.", change: "To continue with a single copy, follow “Commits hang” in the zip. Turning off only synchronous_mode can erase data.", harm: serious } }
   because: Strict mode trades availability for durability. A commit can still be missing on the standby if the client cancels the wait or turns synchronous_commit off.
   sources: [patroni-replication]
 - id: two-synchronous-standbys-wait-for-the-slower
-  when: { failover: [automatic], rpo: [zero], replication: [by-need], host-failures: [two] }
+  when: { failover: [automatic], rpo: [zero], replication: [by-need, sync], host-failures: [two] }
   then: { warn: { message: "Every commit waits for the slower of two standbys.", change: "If you only need to survive one database host failure at a time, one synchronous standby is enough.", harm: note } }
   because: Both standbys must confirm each commit, so the slower one determines the latency. If either standby fails, commits are briefly delayed. While only one standby is available, commits wait for just that standby.
   sources: [patroni-replication]
@@ -307,11 +321,13 @@
   because: A replica must replay the leader's changes, so it waits no longer than max_standby_streaming_delay for conflicting queries. If you use health checks, a replica that lags too far behind receives no new sessions. Existing sessions keep reading stale data until they disconnect.
   sources: [postgresql-hot-standby, patroni-rest-api]
 - id: reports-need-older-reads
+  denies: reporting
   when: { failover: [automatic], work: [mixed, analytics], read-scaling: [planned, now], read-age: [seconds] }
-  then: { warn: { message: "Reports that run for minutes will be cancelled, because you want replicas to stay within seconds of the leader.", change: "Let replicas lag by minutes, or choose a reporting replica.", fix: { read-age: minutes } } }
+  then: { warn: { message: "Reports that run for minutes will be cancelled, because replicas stay within seconds of the leader.", change: "Let replicas lag by minutes, or choose a reporting replica.", fix: { read-age: reports } } }
   because: While a report runs, the leader's vacuum removes rows that the report still needs. The replica only waits for max_standby_streaming_delay, which is 5 s if replicas must stay within seconds of the leader.
   sources: [postgresql-hot-standby, postgresql-standby]
 - id: reports-need-longer-failovers
+  denies: reporting
   when: { failover: [automatic], work: [mixed, analytics], read-scaling: [planned, now], read-age: [minute], rto: [45s, 30s] }
   then: { warn: { message: "Reports that run for minutes will be cancelled, because writes must resume quickly after a failover.", change: "Let replicas lag by minutes, allow 60 s for a failover, or choose a reporting replica.", fix: { read-age: minutes } } }
   because: While a report runs, the leader's vacuum removes rows that the report still needs. The replica only waits for max_standby_streaming_delay. That delay is set to 5 s so that there's little WAL to replay during a failover.
@@ -327,19 +343,19 @@
   because: Before a replica takes over, it replays the WAL it has received. Replay waits up to max_standby_streaming_delay for conflicting queries, and the outage bound includes that delay.
   sources: [postgresql-hot-standby, judgement]
 - id: feedback-lets-the-leader-grow
-  when: { failover: [automatic], read-scaling: [planned, now], read-age: [minutes] }
-  then: { warn: { message: "Tables on the leader grow while long reports run on a replica.", change: "Monitor xmin in pg_replication_slots and dead rows in busy tables, or allow less replica lag.", fix: { read-age: minute } } }
+  when: { failover: [automatic], read-scaling: [planned, now], read-age: [minutes, reports] }
+  then: { warn: { message: "Tables on the leader grow while long reports run on a replica.", change: "Monitor xmin in pg_replication_slots and dead rows in busy tables, or allow less replica lag.", harm: note } }
   because: With hot_standby_feedback, vacuum on the leader keeps rows that the oldest query on a replica might still need. If a replica goes down, the leader keeps those rows until the replica's slot is dropped.
   sources: [postgresql-standby]
 - id: fallback-loads-the-leader
   when: { failover: [automatic], read-scaling: [planned, now], read-fallback: [leader] }
-  then: { warn: { message: "If no replica is available, reads compete with writes on the leader.", change: "If the leader can't handle the combined load, let reads fail instead.", fix: { read-fallback: nowhere } } }
+  then: { warn: { message: "If no replica is available, reads compete with writes on the leader.", change: "If the leader can't handle the combined load, let reads fail instead.", harm: note, fix: { read-fallback: nowhere } } }
   because: Reads and writes share the leader's connections and CPUs. Sessions that moved to the leader stay there until they disconnect, even after a replica is back.
   sources: [haproxy, judgement]
 - id: paused-machine-can-hold-the-address
   loses-commits: true
   when: { failover: [automatic], design: [simple], rpo: [minutes, seconds], replication: [by-need] }
-  then: { warn: { message: "A leader that was paused and resumed can briefly accept writes that will be lost.", change: "Answer “None” when asked how much data you can lose, or prevent your hypervisor from pausing machines.", fix: { rpo: zero } } }
+  then: { warn: { message: "A leader that was paused and resumed can briefly accept writes that will be lost.", change: "Let commits wait for a standby, or prevent your hypervisor from pausing machines.", fix: { replication: sync } } }
   because: When the old leader resumes, it still has its open sessions. In a test without synchronous mode, the old leader accepted writes for 0.4 s, and those writes were lost.
   sources: [drills]
 - id: updates-wait-for-somebody
@@ -444,7 +460,7 @@
   only-with-playbooks: true
   when: { design: [simple, full], sites: [distant], hosts: [two-and-witness, three, five, eight-or-more] }
   then: { suggest: { message: "Keep this cluster in one region, and run a standby cluster in another.", change: "The files include the standby cluster, which has its own etcd and replicates asynchronously. Once you know that the first region is down, run promote.yml as described in STANDBY.md." } }
-  because: Over long distances, every synchronous commit and etcd write waits for the round trip. A slow link would also cause needless failovers.
+  because: Over long distances, every synchronous commit and etcd write waits for the round trip. A slow link would also cause needless failovers. To write in several regions, you need another product, such as pgEdge or YugabyteDB.
   sources: [patroni-multi-dc, etcd-faq]
 - id: two-sites-need-a-witness
   when: { design: [simple, full], sites: [two], rpo: [zero], hosts: [three, two-and-witness, five, eight-or-more] }

@@ -42,13 +42,19 @@
     from: criticality
     note: from what an outage costs, your hosts and your platform
     options: { business: strict, revenue: strict, mission-critical: strict }
-    # Quorum commit needs Patroni 4 and a spare replica. Between two sites, only zero loss is worth the round trip.
-    # With zero loss, the question above decides on strict mode.
+    # Quorum commit needs Patroni 4, and strict mode a spare replica.
+    # With zero loss, commits wait in any case, and the question above decides on strict mode.
     cases:
+      - { when: { hosts: [one] }, then: by-need }
+      - { when: { hosts: [two], etcd: [none] }, then: by-need }
+      - { when: { criticality: [business, revenue, mission-critical], rpo: [minutes, seconds], platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }, then: sync }
+      - { when: { criticality: [business, revenue, mission-critical], rpo: [minutes, seconds], hosts: [two, two-and-witness] }, then: sync }
+      - { when: { criticality: [business, revenue, mission-critical], rpo: [minutes, seconds], hosts: [three], sites: [two-and-witness] }, then: sync }
+      - { when: { criticality: [business, revenue, mission-critical], rpo: [minutes, seconds], reporting: [replica] }, then: sync }
       - { when: { platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }, then: by-need }
-      - { when: { hosts: [one, two, two-and-witness] }, then: by-need }
+      - { when: { hosts: [two, two-and-witness] }, then: by-need }
       - { when: { rpo: [zero], without-standby: [stop] }, then: quorum }
-      - { when: { sites: [two-and-witness] }, then: by-need }
+      - { when: { sites: [two-and-witness], rpo: [zero] }, then: by-need }
       - { when: { reporting: [replica] }, then: by-need }
       - { when: { rpo: [zero] }, then: quorum }
 - question: rto
@@ -68,7 +74,13 @@
 - question: read-age
   label: Replica lag
   when: { read-scaling: [planned, now] }
-  derive: { from: rto, note: from your outage limit, options: { 60s: seconds, 45s: seconds, 30s: seconds } }
+  derive:
+    from: rto
+    note: from your outage limit
+    options: { 60s: seconds, 45s: seconds, 30s: seconds }
+    cases:
+      - { when: { work: [mixed, analytics], read-scaling: [planned, now], reporting: [none], rto: [hour, minutes] }, then: minutes }
+      - { when: { work: [mixed, analytics], read-scaling: [planned, now], reporting: [none] }, then: reports }
 - question: read-fallback
   label: Read fallback
   when: { read-scaling: [planned, now] }

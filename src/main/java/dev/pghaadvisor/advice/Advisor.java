@@ -139,8 +139,8 @@ public final class Advisor {
 
 	/** Counts the targets that a new cluster would miss, without planning it in full. */
 	public int missed(Map<String, String> answers, TypedAssumptions typed) {
-		return Planner.of(this.ruleBook, Planner.read(this.ruleBook, Answers.of(questionnaire(), answers), Map.of()))
-			.map((planner) -> planner.trial().assuming(typed).missed().size())
+		return Planner.trial(this.ruleBook, Planner.read(this.ruleBook, Answers.of(questionnaire(), answers), Map.of()))
+			.map((trial) -> trial.assuming(typed).missed().size())
 			.orElse(0);
 	}
 

@@ -39,7 +39,7 @@ public final class Explanation {
 
 	private final Supplier<Optional<DesignForecast>> otherForecast;
 
-	private final Supplier<List<SizeOption>> sizeOptions;
+	private final Supplier<List<Assessment>> sizeOptions;
 
 	private final @Nullable Remedies remedies;
 
@@ -133,7 +133,7 @@ public final class Explanation {
 	}
 
 	/** Every size that the answers allow, smallest first. */
-	public List<SizeOption> sizeOptions() {
+	public List<Assessment> sizeOptions() {
 		return this.sizeOptions.get();
 	}
 
@@ -161,12 +161,13 @@ public final class Explanation {
 
 	/** What a warning's fix gives up, or empty if the fix wouldn't remove the warning. */
 	public Optional<List<Message>> tradeOff(Finding warning) {
-		return (this.tradeOffs != null) ? this.tradeOffs.ofFix(warning) : Optional.of(List.of());
+		return (this.tradeOffs != null) ? this.tradeOffs.ofFix(warning)
+				: this.requirements.isEmpty() ? Optional.empty() : Optional.of(List.of());
 	}
 
-	/** A smaller cluster with the same verdicts and the same estimate. */
+	/** A smaller cluster with the same verdicts. */
 	public Optional<Remedy> fewerHosts() {
-		return Optional.ofNullable(this.tradeOffs).flatMap(FewerHosts::of);
+		return Optional.ofNullable(this.tradeOffs).flatMap(TradeOffs::smaller);
 	}
 
 }

@@ -1,6 +1,5 @@
 package dev.pghaadvisor.advice;
 
-import java.util.EnumSet;
 import java.util.Optional;
 
 import dev.pghaadvisor.forecast.Assessment;
@@ -35,19 +34,12 @@ final class OtherDesign {
 			return Optional.empty();
 		}
 		Nodes nodes = (own.design() == Design.FULL) ? own.nodes().withoutProxies()
-				: withProxies(own.nodes(), ruled.dedicated(Role.HAPROXY));
+				: own.nodes().withProxies(ruled.dedicated(Role.HAPROXY));
 		Shape shape = new Shape(nodes, others.value(ClientAccess.CHOICE), own.platform(), own.placement(),
 				own.addOns());
 		ClusterFacts facts = cluster.facts();
 		return Optional.of(cluster.on(ClusterFacts.of(shape, PatroniTimers.of(others), facts.synchronous(),
 				others.value(PostgresSettings.REPLICATION_TIMEOUT), facts.probes())));
-	}
-
-	private static Nodes withProxies(Nodes nodes, int dedicated) {
-		return (dedicated > 0) ? nodes.plus(dedicated, Role.HAPROXY) : new Nodes(nodes.roles()
-			.stream()
-			.map((host) -> host.contains(Role.POSTGRESQL) ? EnumSet.of(Role.HAPROXY, host.toArray(Role[]::new)) : host)
-			.toList());
 	}
 
 }

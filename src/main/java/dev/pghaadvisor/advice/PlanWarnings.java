@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.layout.BestSize;
+import dev.pghaadvisor.advice.layout.Candidates;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Requirement.Status;
 import dev.pghaadvisor.forecast.Shortfalls;
@@ -72,7 +72,7 @@ final class PlanWarnings {
 		Advice advice = plan.advice();
 		Map<String, String> facts = new HashMap<>();
 		if (plan.shape().single() || advice.given().isPresent()
-				|| advice.settings().reason(Footprint.CHOICE.id()).rule().equals(BestSize.RULE)) {
+				|| advice.settings().reason(Footprint.CHOICE.id()).rule().equals(Candidates.RULE)) {
 			facts.put(HostsAvailable.CHOICE.id(), hosts(plan).id());
 		}
 		if (OtherSite.of(plan).isEmpty() && advice.answers().is("sites", "two", "distant")
@@ -131,8 +131,8 @@ final class PlanWarnings {
 			case "three-machines-can-hold-everything" ->
 				plan.inventory().isExample() && plan.advice().answers().is("hosts", "three");
 			case "standby-server-can-lack-commits" -> plan.hasStandbyServer();
-			case "synchronous-commits-wait", "quorum-commits-wait", "commits-wait-without-a-standby",
-					"commits-wait-without-a-replica" ->
+			case "synchronous-commits-wait", "quorum-commits-wait", "sync-continues-alone",
+					"commits-wait-without-a-standby", "commits-wait-without-a-replica" ->
 				plan.unsafeSettings().isEmpty();
 			default -> true;
 		};

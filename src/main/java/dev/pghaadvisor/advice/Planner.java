@@ -1,7 +1,6 @@
 package dev.pghaadvisor.advice;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.Optional;
 
 import dev.pghaadvisor.advice.earlier.Upgrades;
 import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.layout.BackupPlace;
 import dev.pghaadvisor.advice.layout.Layout;
 import dev.pghaadvisor.advice.layout.Layouts;
 import dev.pghaadvisor.advice.layout.Trial;
@@ -20,6 +20,7 @@ import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.AnswerSource;
@@ -41,22 +42,17 @@ record Planner(Intent intent, Layout layout) {
 
 	/** Returns empty if the request has no layout. */
 	static Optional<Planner> of(RuleBook book, Intent intent) {
-		return Layouts.choose(book, intent.answers(), intent.layout()).flatMap((layout) -> {
-			// These answers depend on the layout's hosts, so they can't be replaced
-			// earlier.
-			Answers answers = layout.advice().answers();
-			Map<String, String> change = new HashMap<>(BackupPlace.change(intent, layout));
-			if (intent.kept().contains(Intent.Kept.PLAIN_QUORUM) && answers.is("replication", "strict")
-					&& answers.answer("replication").source() == AnswerSource.DERIVED) {
-				change.put("replication", "quorum");
-			}
-			return change.isEmpty() ? Optional.of(layout)
-					: Layouts.choose(book, answers.adjusted(change), intent.layout());
-		}).map((layout) -> new Planner(intent, layout));
+		return layouts(book, intent).choose().map((layout) -> new Planner(intent, layout));
 	}
 
-	Trial trial() {
-		return Trial.of(this.layout.advice(), shape(), inventory());
+	/** Judges the request's cluster without planning it. */
+	static Optional<Trial> trial(RuleBook book, Intent intent) {
+		Layouts layouts = layouts(book, intent);
+		return layouts.choose().flatMap(layouts::trial);
+	}
+
+	private static Layouts layouts(RuleBook book, Intent intent) {
+		return new Layouts(book, intent, (answers) -> Upgrades.suggestions(intent, answers));
 	}
 
 	ClusterPlan plan() {
@@ -111,8 +107,11 @@ record Planner(Intent intent, Layout layout) {
 		if (before != null) {
 			remember(before, fields);
 		}
-		return Inventory.parse(shape(), this.intent.suggestsHardware()
+		Inventory inventory = Inventory.parse(shape(), this.intent.suggestsHardware()
 				? Components.hardware(this.layout.advice(), StatedSize.in(fields)).into(fields) : fields);
+		return (this.intent.isOpen()
+				&& Objects.toString(fields.get(InventoryFields.PROBE_INTERVAL_SECONDS.id()), "").isBlank())
+						? Probes.suggest(shape(), inventory) : inventory;
 	}
 
 	/**

@@ -20,7 +20,6 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.inventory.Built;
-import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -76,7 +75,7 @@ final class Remedies {
 			oneRoleMore().keySet().forEach((nodes) -> layouts.add(new Built(nodes, this.plan.shape().entry()).toMap()));
 		}
 		layouts.add(Map.of());
-		Predicate<Trial> meets = (trial) -> trial.meets(question);
+		Predicate<Trial> meets = (trial) -> trial.meets(question) && this.tradeOffs.compare(trial) < 0;
 		for (Predicate<Trial> good : List.of(
 				meets.and((trial) -> this.missed.containsAll(trial.missed())).and(Trial::isSound),
 				meets.and(Trial::isSound))) {
@@ -94,7 +93,7 @@ final class Remedies {
 				}
 			}
 		}
-		return requirement.missed() ? Optional.of(lowered(question, same)) : Optional.empty();
+		return requirement.missed() ? Optional.of(lowered(question, own ? same : Map.of(), meets)) : Optional.empty();
 	}
 
 	/**
@@ -120,17 +119,18 @@ final class Remedies {
 	/** The answers that can still help with a requirement, cheapest first. */
 	private Map<String, List<String>> levers(String requirement) {
 		Map<String, List<String>> levers = new LinkedHashMap<>();
-		this.book.questionnaire()
-			.questions()
+		this.answers.all()
 			.stream()
-			.filter((question) -> question.lever(requirement).isPresent())
-			.sorted(Comparator.comparing((question) -> question.lever(requirement).orElseThrow().cost()))
-			.forEach((question) -> levers.put(question.id(),
-					question.lever(requirement)
-						.orElseThrow()
-						.after(this.answers.option(question.id()))
+			.flatMap((answer) -> answer.question()
+				.lever(requirement, answer.option().id())
+				.map((lever) -> Map.entry(answer.question(), lever))
+				.stream())
+			.sorted(Comparator.comparing((one) -> one.getValue().cost()))
+			.forEach((one) -> levers.put(one.getKey().id(),
+					one.getValue()
+						.after(this.answers.option(one.getKey().id()))
 						.stream()
-						.filter(question::accepts)
+						.filter(one.getKey()::accepts)
 						.toList()));
 		levers.values().removeIf(List::isEmpty);
 		// Quorum commit only shortens the outages of the classic synchronous mode.
@@ -173,14 +173,14 @@ final class Remedies {
 	private Remedy remedy(String question, Map<String, String> change, Trial trial, boolean own) {
 		Nodes nodes = trial.nodes();
 		boolean answered = !change.isEmpty();
-		if (!nodes.equals(this.plan.shape().nodes()) && (own || !change.containsKey(HostsAvailable.CHOICE.id()))) {
+		if (!nodes.equals(this.plan.shape().nodes()) && (own || !answered)) {
 			Message layout = Message.of("remedy." + nodes.design().id(), nodes.hosts(), nodes.databases());
 			return new Remedy(
-					Message.of(answered ? "remedy.layout-and-answers" : "remedy.layout",
+					Message.of(answered ? "remedy.layout-and-action" : "remedy.layout",
 							own ? oneRoleMore().getOrDefault(nodes, layout) : layout),
 					change, this.tradeOffs.of(trial));
 		}
-		return new Remedy(answered ? Message.of("remedy.answers") : inInventory(question), change,
+		return new Remedy(answered ? Message.of("remedy.action") : inInventory(question), change,
 				answered ? this.tradeOffs.of(trial) : List.of());
 	}
 
@@ -196,7 +196,7 @@ final class Remedies {
 			return Message.of("remedy.own-settings", "max_standby_streaming_delay");
 		}
 		if (Set.of("rto", "availability").contains(question) && this.plan.balancer() != null) {
-			return Message.of("remedy.probes");
+			return Message.of("remedy.fast-probes");
 		}
 		if (question.equals("backups")) {
 			return Message.of("remedy.repository");
@@ -208,7 +208,7 @@ final class Remedies {
 	}
 
 	/** Names the strictest answer that this cluster meets. */
-	private Remedy lowered(String question, Map<String, String> layout) {
+	private Remedy lowered(String question, Map<String, String> layout, Predicate<Trial> meets) {
 		Question asked = this.book.questionnaire().question(question);
 		List<Option> laxer = new ArrayList<>(asked.options()
 			.stream()
@@ -217,12 +217,18 @@ final class Remedies {
 		Collections.reverse(laxer);
 		return laxer.stream()
 			.map((option) -> Map.of(question, option.id()))
-			.filter((change) -> trial(change, layout).filter((trial) -> trial.meets(question) && trial.isSound())
-				.isPresent())
+			.filter((change) -> trial(change, layout).filter(meets.and(Trial::isSound)).isPresent())
 			.findFirst()
-			.map((change) -> new Remedy(Message.of("remedy.lower"), change,
+			.map((change) -> new Remedy(elsewhere(question).then(Message.of("remedy.lower-target")), change,
 					this.tradeOffs.of(trial(change, layout).orElseThrow())))
 			.orElse(new Remedy(Message.of("remedy.none"), Map.of(), List.of()));
+	}
+
+	/** Both targets need a quorum that spans regions, which our designs don't have. */
+	private Message elsewhere(String question) {
+		return (this.answers.is(question, "99.999")
+				|| this.answers.is(question, "zero") && this.answers.is("sites", "distant"))
+						? Message.of("remedy.distributed") : Message.NONE;
 	}
 
 }

@@ -30,7 +30,7 @@ public record Remedy(Message words, Map<String, String> answers, List<Message> g
 
 	/** The change as it is written in answers.yaml. */
 	public String inYaml() {
-		return (this.words + " "
+		return (this.words.english().replaceFirst("(?<!answer):$", ", answer:") + " "
 				+ this.answers.entrySet()
 					.stream()
 					.map((answer) -> answer.getKey() + ": " + answer.getValue())

@@ -1,11 +1,11 @@
 package dev.pghaadvisor.advice;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.layout.Candidates;
 import dev.pghaadvisor.advice.layout.Presets;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.ClusterFacts;
@@ -30,24 +30,8 @@ final class SizeOptions {
 	}
 
 	/**
-	 * Lists the recommended size and its alternatives. Skips an alternative if a smaller
-	 * size has less downtime.
-	 * @param others the settings for the other design
-	 */
-	static List<SizeOption> of(Assessment cluster, Settings others) {
-		Shape chosen = cluster.shape();
-		List<SizeOption> sizeOptions = new ArrayList<>();
-		double least = Double.MAX_VALUE;
-		for (SizeOption sizeOption : allowed(cluster, others)) {
-			if (sizeOption.secondsPerYear() <= least || sizeOption.shape().nodes().equals(chosen.nodes())) {
-				sizeOptions.add(sizeOption);
-				least = Math.min(least, sizeOption.secondsPerYear());
-			}
-		}
-		return List.copyOf(sizeOptions);
-	}
-
-	private static List<SizeOption> allowed(Assessment cluster, Settings others) {
+	 * @param others the settings for the other design */
+	static List<Assessment> of(Assessment cluster, Settings others) {
 		ClusterPlan plan = cluster.plan();
 		Advice advice = plan.advice();
 		Shape chosen = plan.shape();
@@ -56,22 +40,29 @@ final class SizeOptions {
 					&& !footprint.nodes().single() && advice.answers().get(HostsAvailable.CHOICE).allow(footprint)
 					&& Presets.suits(footprint, advice) && keepsWriting(footprint.nodes(), plan))
 			.map(Footprint::nodes);
-		return Stream.concat(presets, Stream.of(chosen.nodes()))
+		// Few presets survive two failures.
+		Stream<Nodes> more = Candidates.within(advice)
+			.filter((nodes) -> advice.answers().is("host-failures", "two")
+					&& nodes.databases() == chosen.nodes().databases() && nodes.hosts() > chosen.nodes().hosts()
+					&& nodes.survivesTwo() && keepsWriting(nodes, plan));
+		return Stream.concat(Stream.concat(presets, more), Stream.of(chosen.nodes()))
 			.distinct()
-			.sorted(Comparator.comparing(Nodes::hosts).thenComparing(Nodes::design))
+
 			.map((nodes) -> sizeOption(nodes, cluster,
 					(nodes.design() == advice.design()) ? advice.settings() : others))
+			.sorted(Comparator.comparing((Assessment size) -> size.shape().nodes().hosts())
+				.thenComparing((size) -> size.shape().services()))
 			.toList();
 	}
 
-	private static SizeOption sizeOption(Nodes nodes, Assessment cluster, Settings settings) {
+	private static Assessment sizeOption(Nodes nodes, Assessment cluster, Settings settings) {
 		if (nodes.equals(cluster.shape().nodes())) {
-			return new SizeOption(cluster);
+			return cluster;
 		}
 		Shape shape = new Shape(nodes, settings.value(ClientAccess.CHOICE), Platform.of(settings),
 				settings.value(Placement.CHOICE), AddOns.of(settings));
-		return new SizeOption(cluster
-			.on(ClusterFacts.of(shape.with(cluster.shape().platform().kind()), settings, cluster.facts().probes())));
+		return cluster
+			.on(ClusterFacts.of(shape.with(cluster.shape().platform().kind()), settings, cluster.facts().probes()));
 	}
 
 	/**

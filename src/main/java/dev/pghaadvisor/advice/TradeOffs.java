@@ -1,23 +1,24 @@
 package dev.pghaadvisor.advice;
 
-import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.forecast.Requirement;
-import dev.pghaadvisor.forecast.Requirements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.shape.HostsAvailable;
+import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
@@ -31,13 +32,80 @@ record TradeOffs(RuleBook book, Evaluation now, Assessment cluster, Trials trial
 	/** The outage bound differs by this much between entry points alone. */
 	private static final int SAME_OUTAGE_SECONDS = 3;
 
-	/** Returns empty if the warning's fix leads to no cluster, or keeps the warning. */
+	/**
+	 * Returns empty if the warning's fix leads to no cluster, keeps the warning, or makes
+	 * things worse.
+	 */
 	Optional<List<Message>> ofFix(Finding warning) {
 		Map<String, String> layout = plan().advice().given().isPresent() ? Built.of(plan().shape()).toMap() : Map.of();
 		return this.trials.of(warning.effect().fix(), layout)
 			.map(this::outcome)
 			.filter((then) -> then.warnings().stream().noneMatch((one) -> one.rule().equals(warning.rule())))
+			.filter((then) -> improves(then) && unmet().containsAll(then.trial().missed()) || isWayOut(then))
 			.map(this::givenUp);
+	}
+
+	/** Negative if the trial's verdicts are better than this cluster's. */
+	int compare(Trial trial) {
+		return Arrays.compare(Standing.ofVerdicts(trial.statuses()),
+				Standing.ofVerdicts(Evaluation.statuses(this.now.requirements())));
+	}
+
+	/**
+	 * One server is worse, but can be enough. No remedy leads back, because none lifts
+	 * the limit to get three hosts.
+	 */
+	private boolean isWayOut(Outcome then) {
+		return then.trial().nodes().single()
+				&& plan().advice().answers().get(HostsAvailable.CHOICE) == HostsAvailable.EIGHT
+				&& plan().hosts().size() == HostsAvailable.THREE.most();
+	}
+
+	private boolean improves(Outcome then) {
+		int verdicts = compare(then.trial());
+		return verdicts < 0 || verdicts == 0 && Arrays.compare(Standing.ofRisks(this.book, then.warnings()),
+				Standing.ofRisks(this.book, this.now.risks())) < 0;
+	}
+
+	/**
+	 * A cluster with fewer hosts or databases and no worse verdicts, unless the user
+	 * chose the layout.
+	 */
+	Optional<Remedy> smaller() {
+		Nodes nodes = plan().shape().nodes();
+		if (nodes.hosts() <= HostsAvailable.THREE.most() || plan().advice().given().isPresent()) {
+			return Optional.empty();
+		}
+		return Stream.of(limit("three"), limit("five"), Map.of("replication", "sync"))
+			.filter(this.book.questionnaire()::offers)
+			.flatMap((change) -> this.trials.of(change, Map.of())
+				.filter((trial) -> trial.nodes().design() == nodes.design() && unmet().containsAll(trial.unmet())
+						&& compare(trial) <= 0)
+				.filter((trial) -> (trial.nodes().hosts() < nodes.hosts()
+						|| trial.nodes().databases() < nodes.databases()) && trial.isSound())
+				.map((trial) -> new Remedy(
+						Message.of(OtherSite.of(plan()).isPresent() ? "smaller.site" : "smaller", trial.nodes().hosts(),
+								trial.nodes().databases()),
+						change, Stream.concat(shared(trial.nodes()), of(trial).stream()).toList()))
+				.stream())
+			.findFirst();
+	}
+
+	/** The limit would otherwise have to hold the second site too. */
+	private Map<String, String> limit(String hosts) {
+		return OtherSite.of(plan())
+			.map((other) -> Map.of("hosts", hosts, "second-site", other.shape().single() ? "one" : "three"))
+			.orElse(Map.of("hosts", hosts));
+	}
+
+	private Stream<Message> shared(Nodes smaller) {
+		return Stream.of(Role.HAPROXY, Role.ETCD)
+			.filter((role) -> smaller.dedicated(role) == 0 && plan().shape().nodes().dedicated(role) > 1)
+			.map((role) -> Message.of("trade.shared", role.programs().get(0)));
+	}
+
+	private List<String> unmet() {
+		return this.now.requirements().stream().filter((one) -> !one.met()).map(Requirement::question).toList();
 	}
 
 	List<Message> of(Trial trial) {
@@ -55,15 +123,14 @@ record TradeOffs(RuleBook book, Evaluation now, Assessment cluster, Trials trial
 	private List<Message> givenUp(Outcome then) {
 		ClusterPlan after = then.trial().sketch();
 		List<Message> costs = new ArrayList<>();
-		Set<String> unmet = this.now.requirements()
+		List<String> unmet = unmet();
+		then.trial()
+			.unmet()
 			.stream()
-			.filter((one) -> !one.met())
-			.map(Requirement::question)
-			.collect(Collectors.toSet());
-		new TreeSet<>(then.trial().statuses().keySet()).stream()
-			.filter((question) -> !then.trial().meets(question) && !unmet.contains(question))
-			.forEach((question) -> costs.add(unmet(question, then.trial().assessment())));
-		if (unmet.contains("hosts") && changes("second-site", after)) {
+			.filter((question) -> !unmet.contains(question))
+			.forEach((question) -> costs.add(Message.of("trade.requirement", Message.of("requirement." + question))));
+		if (unmet.contains("hosts") && plan().advice().answers().is("second-site", "by-need")
+				&& after.advice().answers().is("second-site", "one", "three")) {
 			costs.add(Message.of("trade.beyond-limit"));
 		}
 		if (after.shape().single() && !plan().shape().single()) {
@@ -89,27 +156,6 @@ record TradeOffs(RuleBook book, Evaluation now, Assessment cluster, Trials trial
 		return costs.stream().distinct().toList();
 	}
 
-	/**
-	 * A change that sets a target and misses it would seem to contradict itself without
-	 * the reason.
-	 */
-	private Message unmet(String question, Assessment after) {
-		Message unmet = Message.of("trade.requirement", Message.of("requirement." + question));
-		if (!changes(question, after.plan())) {
-			return unmet;
-		}
-		return Requirements.of(after)
-			.stream()
-			.filter((one) -> one.question().equals(question))
-			.map(Requirement::reason)
-			.reduce(unmet, Message::then);
-	}
-
-	private boolean changes(String question, ClusterPlan after) {
-		return !Objects.equals(after.advice().answers().options().get(question),
-				plan().advice().answers().options().get(question));
-	}
-
 	private List<Message> figures(Assessment after) {
 		List<Message> costs = new ArrayList<>();
 		OutageBound before = this.cluster.outage();
@@ -117,11 +163,7 @@ record TradeOffs(RuleBook book, Evaluation now, Assessment cluster, Trials trial
 		if (!before.unbounded() && !outage.unbounded() && outage.seconds() > before.seconds() + SAME_OUTAGE_SECONDS) {
 			costs.add(Message.of("trade.outage", outage.seconds(), before.seconds()));
 		}
-		String year = after.availability().percent();
-		String yearBefore = this.cluster.availability().percent();
-		if (new BigDecimal(year).compareTo(new BigDecimal(yearBefore)) < 0) {
-			costs.add(Message.of("trade.availability", Double.valueOf(year)));
-		}
+
 		if (machines(after.plan()) > machines(plan())) {
 			costs.add(Message.of("trade.machines", machines(after.plan()), machines(plan())));
 		}

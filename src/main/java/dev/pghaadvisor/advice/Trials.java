@@ -46,16 +46,18 @@ final class Trials {
 	Optional<Trial> of(Map<String, String> change, Map<String, String> layout) {
 		return this.tried.computeIfAbsent(List.of(Map.copyOf(change), layout), (key) -> {
 			this.effort.remedyTrials().increment();
-			Answers answers = this.plan.advice().answers().knowing(Map.of()).with(change);
+			Answers answers = this.plan.advice().answers();
+			Map<String, String> asked = answers.given();
+			asked.putAll(change);
 			Map<String, Object> inventory = new HashMap<>(layout);
 			this.plan.inventory()
 				.find(InventoryFields.DATABASE_SIZE_GB)
 				.ifPresent((size) -> inventory.put(StatedSize.FIELD, size));
 			try {
 				// The answers of a kept layout already have their upgrades.
-				Intent intent = Built.isIn(layout) ? Intent.of(answers, inventory)
-						: Planner.read(this.book, Answers.of(answers.questionnaire(), answers.given()), inventory);
-				return Planner.of(this.book, intent).map((planner) -> planner.trial().assuming(this.typed));
+				Intent intent = Built.isIn(layout) ? Intent.of(answers.knowing(Map.of()).with(change), inventory)
+						: Planner.read(this.book, Answers.of(answers.questionnaire(), asked), inventory);
+				return Planner.trial(this.book, intent).map((trial) -> trial.assuming(this.typed));
 			}
 			catch (InvalidInventoryException ex) {
 				return Optional.empty();

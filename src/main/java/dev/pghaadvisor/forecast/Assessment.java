@@ -6,6 +6,8 @@ import java.util.OptionalDouble;
 import java.util.function.Supplier;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Restore;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 
@@ -118,6 +120,17 @@ public final class Assessment {
 	/** The data that is lost if only the backups are left. */
 	public ServerLoss totalLoss() {
 		return ServerLoss.alone(this.plan);
+	}
+
+	/**
+	 * The hours that a lone server takes to come back, which for a large database the
+	 * restore decides.
+	 */
+	public long repairHours() {
+		Restore restore = new Restore(this.plan.databaseGb(),
+				this.plan.inventory().find(InventoryFields.BACKUP_LINK_MBIT).orElse(InventoryFields.USUAL_LINK_MBIT),
+				1);
+		return (long) Math.ceil(Math.max(SingleServer.REPAIR_MINUTES, restore.minutes()) / 60);
 	}
 
 	/** Judges the failure of one host, and not that of a site. */

@@ -112,7 +112,7 @@ record EntryPointOutages(FailoverSteps steps, boolean stalls) {
 	}
 
 	private String probes() {
-		return "%d consecutive probes, %d s apart (the values you entered)".formatted(this.steps.probes().threshold(),
+		return "%d consecutive probes, %d s apart".formatted(this.steps.probes().threshold(),
 				this.steps.probes().intervalSeconds());
 	}
 

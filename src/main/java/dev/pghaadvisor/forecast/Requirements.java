@@ -68,6 +68,26 @@ public final class Requirements {
 		return judge(cluster).collect(Collectors.toMap(Verdict::question, Verdict::status));
 	}
 
+	/**
+	 * Returns false if no other size or mode could meet an unmet requirement, so that a
+	 * search can stop early.
+	 */
+	public static boolean isWithinReach(String question, Assessment cluster) {
+		ClusterPlan plan = cluster.plan();
+		return switch (question) {
+			// Every failover outlasts the ttl, the leader race of 2 s and the pools'
+			// wait.
+			case "rto" ->
+				plan.patroni().ttl() + 2 + Forecasts.POOL_BACK_OFF < Shortfalls.allowedOutage(plan.advice().answers());
+			case "rpo" -> !cluster.keepsLossLimit();
+			case "availability" -> cluster.outage().unbounded();
+			case "sites" -> cluster.survival().spansSites() || cluster.shape().single();
+			case "drivers" -> cluster.shape().entry() == ClientAccess.MULTI_HOST || cluster.shape().single();
+			case "hosts", "host-failures", "reporting" -> true;
+			default -> cluster.shape().single();
+		};
+	}
+
 	private static Stream<Verdict> judge(Assessment cluster) {
 		Requirements all = new Requirements(cluster);
 		all.dataLoss();
@@ -114,7 +134,10 @@ public final class Requirements {
 			return;
 		}
 		OutageBound bound = this.cluster.outage();
-		if (bound.unbounded()) {
+		if (this.plan.hasStandbyServer() && this.answers.get(Team.CHOICE) != Team.NONE) {
+			add("rto", Status.MET, "promotion", SingleServer.PROMOTION_MINUTES);
+		}
+		else if (bound.unbounded()) {
 			add("rto", Status.NOT_COVERED, "manual");
 		}
 		else {
@@ -126,13 +149,18 @@ public final class Requirements {
 	private void availability() {
 		Availability year = this.cluster.availability();
 		if (year.budgetSeconds() > 0) {
-			add("availability", year.fits() ? Status.MET : Status.MISSED, "estimate", Double.valueOf(year.percent()),
+			add("availability", year.fits() ? Status.MET : Status.MISSED, "staffed", Double.valueOf(year.percent()),
 					Double.valueOf(year.target()));
 		}
 	}
 
 	private void hostFailures() {
 		String question = HostFailures.CHOICE.id();
+		if (this.answers.is("rto", "hour") && this.answers.is(question, "one")
+				&& this.cluster.outage().lost().unbounded()) {
+			// That limit doesn't ask for automatic failover.
+			return;
+		}
 		Survival survival = this.cluster.survival();
 		if (!survival.fatalHosts().isEmpty()) {
 			add(question, Status.MISSED, "fatal-hosts", Survival.names(survival.fatalHosts()));
@@ -175,7 +203,8 @@ public final class Requirements {
 			String question = ReadScaling.CHOICE.id();
 			ReplicaReads reads = this.cluster.reads();
 			if (reads != ReplicaReads.LEADER) {
-				add(question, Status.MET, (this.shape.design() == Design.FULL) ? "haproxy" : reads.id());
+				add(question, Status.MET, (this.shape.design() == Design.FULL) ? "haproxy"
+						: (reads == ReplicaReads.BALANCER) ? "by-balancer" : reads.id());
 			}
 			else if (this.plan.hasStandbyServer()) {
 				add(question, Status.MET, "standby");
@@ -212,12 +241,8 @@ public final class Requirements {
 			if (this.shape.entry() == ClientAccess.MULTI_HOST) {
 				add("drivers", Status.NOT_COVERED, "no-address");
 			}
-			else if (OtherSite.of(this.plan).isPresent()) {
+			else if (OtherSite.of(this.plan).isPresent() && this.answers.is("drivers", "single-host")) {
 				add("drivers", Status.NOT_COVERED, "standby");
-			}
-			else if (this.shape.entry() == ClientAccess.CLOUD_LB && this.answers.is("network", "other-cloud")
-					&& this.answers.is("load-balancer", "none")) {
-				add("drivers", Status.NOT_COVERED, "no-balancer");
 			}
 		}
 		if (this.answers.is("failover-errors", "not-tolerated")) {
@@ -226,7 +251,7 @@ public final class Requirements {
 	}
 
 	private void addOns() {
-		if (this.answers.is("backups", "own", "host", "witness", "s3")) {
+		if (this.answers.is("backups", "host", "witness", "s3")) {
 			included("backups", this.shape.addOns().backedUp());
 		}
 		if (this.answers.is("monitoring", "prometheus")) {
@@ -235,8 +260,11 @@ public final class Requirements {
 		if (this.plan.advice().settings().value(ImportMethod.CHOICE) != ImportMethod.NONE) {
 			included("existing-data", this.shape.platform().installed());
 		}
-		if (this.answers.is("replication", "quorum", "strict") && !this.plan.synchronous().quorum()) {
-			add("replication", Status.NOT_COVERED, this.shape.single() ? "no-replica" : "old-patroni");
+		if (this.answers.is("replication", "sync", "quorum", "strict") && this.shape.single()) {
+			add("replication", Status.MISSED, "no-replica");
+		}
+		else if (this.answers.is("replication", "quorum", "strict") && !this.plan.synchronous().quorum()) {
+			add("replication", Status.NOT_COVERED, "old-patroni");
 		}
 	}
 
@@ -250,9 +278,22 @@ public final class Requirements {
 			if (this.plan.advice().settings().value(Standby.CHOICE) == Standby.SITE) {
 				most += this.answers.is("second-site", "one") ? 1 : this.answers.is("second-site", "three") ? 3 : 0;
 			}
-			add(HostsAvailable.CHOICE.id(), (hosts <= most) ? Status.MET : Status.MISSED,
-					this.shape.extraBackupHost() ? "beside-backups" : "count", hosts, most);
+			add(HostsAvailable.CHOICE.id(), (hosts <= most) ? Status.MET : Status.MISSED, counted(hosts), hosts, most);
 		}
+	}
+
+	/**
+	 * The advisor can replace the answer about hosts, so its two smallest layouts quote
+	 * no limit.
+	 */
+	private String counted(int hosts) {
+		if (this.plan.hasStandbyServer() && hosts == 2) {
+			return "servers";
+		}
+		if (this.shape.backupsOnWitness() && hosts == 3 && this.answers.is("hosts", "two-and-witness")) {
+			return "voting";
+		}
+		return this.shape.extraBackupHost() ? "beside-backups" : "count";
 	}
 
 	private void included(String question, boolean included) {

@@ -34,9 +34,13 @@ public record Restore(int gigabytes, int link, int copies) {
 				plan.synchronous().strict() ? 2 : 1);
 	}
 
+	public double minutes() {
+		return (OVERHEAD + this.gigabytes * 8000.0 * this.copies / this.link) / 60;
+	}
+
 	/** Time until commits flow again, excluding WAL replay. */
 	public String time() {
-		double minutes = (OVERHEAD + this.gigabytes * 8000.0 * this.copies / this.link) / 60;
+		double minutes = minutes();
 		return (minutes < 90) ? Math.round(minutes) + " min" : String.format(Locale.ROOT, "%.1f h", minutes / 60);
 	}
 

@@ -43,7 +43,7 @@ public final class Answers {
 		this.adjustments = adjustments;
 		this.derive = derive;
 		this.questionnaire = questionnaire;
-		this.all = List.copyOf(all);
+		this.all = all;
 		for (Answer answer : all) {
 			this.byQuestion.put(answer.question().id(), answer);
 			this.options.put(answer.question().id(), answer.option().id());
@@ -97,7 +97,7 @@ public final class Answers {
 			// The second pass is for cases that name a later question.
 			for (int pass = 0; pass < 2; pass++) {
 				for (Prompt prompt : questionnaire.prompts()) {
-					answers = answers.derived(prompt);
+					answers.fillIn(prompt);
 				}
 			}
 		}
@@ -123,19 +123,24 @@ public final class Answers {
 		});
 	}
 
-	private Answers derived(Prompt prompt) {
+	/** Only called before the answers are handed out. */
+	private void fillIn(Prompt prompt) {
 		Answer omitted = answer(prompt.question());
 		if (omitted.source() != AnswerSource.DEFAULTED || !derives(prompt.question())) {
-			return this;
+			return;
 		}
 		String option = prompt.derived(this);
-		if (option.equals(omitted.option().id())) {
-			return this;
+		if (!option.equals(omitted.option().id())) {
+			Answer derived = new Answer(omitted.question(), omitted.question().option(option), AnswerSource.DERIVED);
+			this.all.replaceAll((answer) -> (answer == omitted) ? derived : answer);
+			this.byQuestion.put(prompt.question(), derived);
+			this.options.put(prompt.question(), option);
 		}
-		Answer derived = new Answer(omitted.question(), omitted.question().option(option), AnswerSource.DERIVED);
-		return new Answers(this.questionnaire,
-				this.all.stream().map((answer) -> (answer == omitted) ? derived : answer).toList(), this.derive,
-				this.facts, this.raw, this.adjustments);
+	}
+
+	/** Returns whether the user left this answer to the advisor. */
+	public boolean isOpen(String question) {
+		return this.questionnaire.asks(question) && this.questionnaire.prompt(question).follows(this);
 	}
 
 	public Derive derive() {
@@ -171,7 +176,7 @@ public final class Answers {
 	}
 
 	public List<Answer> all() {
-		return this.all;
+		return Collections.unmodifiableList(this.all);
 	}
 
 	/** Returns the shortest request that leads to these answers. */

@@ -23,14 +23,14 @@ public record Lever(@JsonSetter(nulls = Nulls.AS_EMPTY) List<String> with,
 		options = List.copyOf(options);
 	}
 
-	public boolean helps(String requirement) {
-		return this.with.isEmpty() || this.with.contains(requirement);
+	public boolean helps(String requirement, String given) {
+		return (this.with.isEmpty() || this.with.contains(requirement))
+				&& (this.from.isEmpty() || this.from.contains(given));
 	}
 
 	/** The options that go further than the given answer. */
 	public List<String> after(String option) {
-		return (!this.from.isEmpty() && !this.from.contains(option)) ? List.of()
-				: this.options.subList(this.options.indexOf(option) + 1, this.options.size());
+		return this.options.subList(this.options.indexOf(option) + 1, this.options.size());
 	}
 
 }

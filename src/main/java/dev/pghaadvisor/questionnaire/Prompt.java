@@ -62,9 +62,12 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 	public record Case(Map<String, List<String>> when, String then) {
 
 		boolean holds(Map<String, String> options) {
-			return this.when.entrySet()
-				.stream()
-				.allMatch((one) -> one.getValue().contains(options.getOrDefault(one.getKey(), "")));
+			for (Map.Entry<String, List<String>> one : this.when.entrySet()) {
+				if (!one.getValue().contains(options.getOrDefault(one.getKey(), ""))) {
+					return false;
+				}
+			}
+			return true;
 		}
 
 	}

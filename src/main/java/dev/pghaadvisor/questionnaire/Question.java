@@ -77,9 +77,9 @@ public record Question(String id, String text, String why, Kind kind, List<Optio
 		throw new IllegalArgumentException("No option " + id + " in " + this.id);
 	}
 
-	/** The answers that can help with a requirement. */
-	public Optional<Lever> lever(String requirement) {
-		return this.helps.stream().filter((lever) -> lever.helps(requirement)).findFirst();
+	/** The answers that can help with a requirement, if they replace the given one. */
+	public Optional<Lever> lever(String requirement, String given) {
+		return this.helps.stream().filter((lever) -> lever.helps(requirement, given)).findFirst();
 	}
 
 	/** Returns whether the answer is an option id or {@value #NOT_SURE}. */

@@ -61,6 +61,11 @@ public final class Questionnaire {
 		return this.promptsById.containsKey(id);
 	}
 
+	/** A custom questionnaire can lack the answers that the code suggests. */
+	public boolean offers(Map<String, String> answers) {
+		return answers.entrySet().stream().allMatch((one) -> offers(one.getKey(), one.getValue()));
+	}
+
 	/** Returns whether the question exists and has this option. */
 	public boolean offers(String id, String option) {
 		return asks(id) && question(id).accepts(option);

@@ -45,10 +45,6 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	private static final Set<String> MANUAL = Set.of("third-machine-can-be-a-witness", "one-server-has-no-failover",
 			"two-servers-promote-manually");
 
-	/** These replace the headline until the user enters hosts. */
-	private static final Set<String> INSTEAD = Set.of("one-server-may-do-without-staff",
-			"third-machine-can-be-a-witness");
-
 	public Alternatives {
 		notices = List.copyOf(notices);
 		setups = List.copyOf(setups);
@@ -82,13 +78,13 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	}
 
 	/**
-	 * Finds the suggestion that depends on the same answers as every blocker. If there
-	 * are no blockers, finds the advice to build something else.
+	 * Finds the suggestion that depends on the same answers as every blocker. It replaces
+	 * the headline, because there is no cluster to name.
 	 */
 	static Optional<Finding> verdict(Advice advice) {
 		return suggestions(advice.warnings())
-			.filter((one) -> advice.blockers().isEmpty() ? advice.given().isEmpty() && INSTEAD.contains(one.rule())
-					: advice.blockers().stream().allMatch((blocker) -> isAbout(one, blocker)))
+			.filter((one) -> !advice.blockers().isEmpty()
+					&& advice.blockers().stream().allMatch((blocker) -> isAbout(one, blocker)))
 			.findFirst();
 	}
 
@@ -110,11 +106,10 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 		ClusterPlan plan = cluster.plan();
 		String latest = "the latest commits";
 		int services = new Shape(Design.SIMPLE, Footprint.SIMPLE_1, ClientAccess.DIRECT, Platform.DEBIAN_13).services();
-		List<Setup> setups = new ArrayList<>(List.of(
-				new Setup("One server", services,
-						Messages.text(
-								(cluster.totalLoss() == ServerLoss.EVERYTHING) ? "setup.no-restore" : "setup.restore"),
-						OneServer.words(cluster.totalLoss())),
+		List<Setup> setups = new ArrayList<>(List.of(new Setup("One server", services,
+				Messages.text((cluster.totalLoss() == ServerLoss.EVERYTHING) ? "setup.no-restore" : "setup.restore",
+						cluster.repairHours()),
+				OneServer.words(cluster.totalLoss())),
 				new Setup("Manual standby", 2 * services, "about 15 min, once someone responds", latest)));
 		if (!plan.shape().single()) {
 			setups.add(new Setup("This cluster", plan.shape().services(), cluster.outage().words(),

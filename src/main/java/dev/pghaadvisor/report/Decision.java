@@ -111,8 +111,9 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	/** One server is down for as long as the availability estimate assumes. */
 	private static List<Message> overOneServer(Assessment cluster) {
 		OutageBound outage = cluster.outage();
-		return (cluster.shape().single() || outage.unbounded()) ? List.of() : List
-			.of(Message.of("decision.over-one-server", outage.typical(), cluster.shape().nodes().databases()));
+		return (cluster.shape().single() || outage.unbounded()) ? List.of()
+				: List.of(Message.of("decision.over-a-server", outage.typical(), cluster.shape().nodes().databases(),
+						cluster.repairHours()));
 	}
 
 	private static OtherDesign other(Recommendation recommendation, Design design) {

@@ -1,7 +1,5 @@
 package dev.pghaadvisor.report;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,9 +36,6 @@ final class KeyResults {
 
 	/** The largest lead, in points, that is still considered a close call. */
 	private static final int CLOSE = 2;
-
-	/** Durations of this many minutes or more are shown in hours. */
-	private static final int HOURS_FROM = 90;
 
 	private KeyResults() {
 	}
@@ -88,13 +83,6 @@ final class KeyResults {
 			.stream()
 			.filter((finding) -> finding.effect().side().filter((side) -> side == design).isPresent())
 			.max(Comparator.comparing(KeyResults::strength));
-	}
-
-	/** Rounds an estimate to one significant digit, because it is based on guesses. */
-	static String roughly(double minutes) {
-		boolean hours = minutes >= HOURS_FROM;
-		return BigDecimal.valueOf(hours ? minutes / 60 : minutes).round(new MathContext(1)).toPlainString()
-				+ (hours ? " h" : " min");
 	}
 
 	private static int strength(Finding finding) {
@@ -223,7 +211,7 @@ final class KeyResults {
 	private static ReportView.Tile year(Availability year, ClusterPlan plan, Optional<Availability> shared,
 			@Nullable Boolean kept) {
 		Answers answers = plan.advice().answers();
-		String excluded = " Excludes site and network outages."
+		String excluded = " " + Messages.text("tile.on-call") + " Excludes site and network outages."
 				+ (plan.shape().addOns().monitoring() ? "" : " Assumes your own monitoring.");
 		String otherwise = shared.filter((one) -> year.fits() && !one.fits())
 			.map((one) -> " Only " + one.percent() + "% if hosts share hardware.")

@@ -80,8 +80,7 @@ final class LiveReport implements Report {
 		this.advice = recommendation.advice();
 		this.plan = recommendation.plan();
 		this.change = change;
-		this.instead = Alternatives.verdict(this.advice)
-			.filter((one) -> change == null && (this.plan == null || this.plan.inventory().isExample()));
+		this.instead = Alternatives.verdict(this.advice).filter((one) -> change == null);
 		this.headline = SingletonSupplier.of(() -> this.instead.map((one) -> one.message().replaceFirst("[.]$", ""))
 			.orElseGet(() -> (change != null) ? change.headline().english()
 					: Wording.headline(this.plan, recommendation.keepsRunning())));

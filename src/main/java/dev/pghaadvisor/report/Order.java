@@ -2,7 +2,9 @@ package dev.pghaadvisor.report;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -12,8 +14,10 @@ import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.settings.WriteLoad;
+import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -38,15 +42,43 @@ public record Order(long count, Message kind, Message size) {
 		if (plan.shape().addOns().s3()) {
 			order.add(new Order(1, Message.of("order.bucket"), Message.of("order.backup-disk", backupGb(plan))));
 		}
+		if (plan.shape().entry() == ClientAccess.CLOUD_LB && !plan.advice().answers().is("load-balancer", "existing")) {
+			order.add(new Order(1 + OtherSite.of(plan).filter((other) -> !other.shape().single()).stream().count(),
+					Message.of("order.balancer"), Message.of("order.from-provider")));
+		}
 		return order;
 	}
 
 	/** The order's total, and what its sizes follow from. */
 	static List<Message> sizing(ClusterPlan plan) {
 		boolean stated = plan.inventory().find(InventoryFields.DATABASE_SIZE_GB).isPresent();
-		return List.of(Message.of("order.in-total", total(plan, plan.shape().nodes())),
+		return List.of(Message.of("order.in-total", total(plan, plan.shape().nodes())).then(reasons(plan)),
 				Message.of(stated ? "order.stated-size" : "order.assumed-size", plan.databaseGb(),
 						plan.advice().answers().get(WriteLoad.CHOICE).peak()));
+	}
+
+	/** Why we recommend each machine beyond three. */
+	private static Message reasons(ClusterPlan plan) {
+		Nodes nodes = plan.shape().nodes();
+		Answers answers = plan.advice().answers();
+		Map<String, Boolean> reasons = new LinkedHashMap<>();
+		reasons.put(answers.is("sites", "two-and-witness") ? "site-pairs"
+				: plan.shape().hasReportingReplica() ? "reports" : "spare", nodes.databases() > 3);
+		reasons.put("voters", nodes.etcdMembers() > 3);
+		reasons.put("etcd", hasOwnHosts(nodes, Role.ETCD));
+		reasons.put((answers.is("network", "routed") && plan.shape().entry() == ClientAccess.KEEPALIVED) ? "subnet"
+				: "haproxy", hasOwnHosts(nodes, Role.HAPROXY));
+		reasons.put("standby", OtherSite.of(plan).isPresent() && answers.is("sites", "two", "distant"));
+		reasons.put("backups", plan.shape().extraBackupHost());
+		return reasons.entrySet()
+			.stream()
+			.filter((one) -> one.getValue() && plan.advice().given().isEmpty())
+			.map((one) -> Message.of("why-hosts." + one.getKey()))
+			.reduce(Message.NONE, Message::then);
+	}
+
+	static boolean hasOwnHosts(Nodes nodes, Role role) {
+		return nodes.dedicated(role) > 0 && (role != Role.ETCD || !nodes.etcdOnDatabaseHosts());
 	}
 
 	/** Adds up all machines of both sites, if the first site had these nodes. */

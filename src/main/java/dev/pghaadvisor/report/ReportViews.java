@@ -218,16 +218,13 @@ final class ReportViews {
 	}
 
 	static ReportView.@Nullable Fix fix(Map<String, String> change, Advice advice, List<Message> givesUp) {
-		return !isOffered(change, advice) ? null
-				: new ReportView.Fix(String.join("; ", words(change, advice.answers().questionnaire())),
-						ReportView.query(advice.answers().with(change).given()), givesUp);
+		return !isOffered(change, advice) ? null : new ReportView.Fix(Wording.action(change, advice.answers()),
+				ReportView.query(advice.answers().with(change).given()), givesUp);
 	}
 
 	/** A custom rules folder can lack a question that a forecast names. */
 	private static boolean isOffered(Map<String, String> change, Advice advice) {
-		Questionnaire questionnaire = advice.answers().questionnaire();
-		return !change.isEmpty()
-				&& change.entrySet().stream().allMatch((one) -> questionnaire.offers(one.getKey(), one.getValue()));
+		return !change.isEmpty() && advice.answers().questionnaire().offers(change);
 	}
 
 	static List<ReportView.Machine> machines(@Nullable ClusterPlan plan) {

@@ -6,11 +6,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.advice.SizeOption;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.text.Message;
+import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the suitable sizes and shows what each larger size adds. */
@@ -26,8 +29,8 @@ final class SizeTable {
 			return List.of();
 		}
 		List<ReportView.Size> sizes = new ArrayList<>();
-		SizeOption before = null;
-		for (SizeOption sizeOption : recommendation.explanation().sizeOptions()) {
+		Assessment before = null;
+		for (Assessment sizeOption : recommendation.explanation().sizeOptions()) {
 			sizes.add(size(sizeOption, before, why(sizeOption, plan), Order.total(plan, sizeOption.shape().nodes())));
 			before = sizeOption;
 		}
@@ -51,18 +54,18 @@ final class SizeTable {
 	}
 
 	/** The reason for choosing this size, or null if it isn't the chosen size. */
-	private static @Nullable String why(SizeOption sizeOption, @Nullable ClusterPlan plan) {
+	private static @Nullable String why(Assessment sizeOption, @Nullable ClusterPlan plan) {
 		return (plan != null && sizeOption.shape().nodes().equals(plan.shape().nodes()))
 				? (plan.advice().given().isPresent() ? "Yours: " : "Recommended: ")
 						+ plan.advice().settings().reason(Footprint.CHOICE.id()).because()
 				: null;
 	}
 
-	private static ReportView.Size size(SizeOption sizeOption, @Nullable SizeOption before, @Nullable String why,
+	private static ReportView.Size size(Assessment sizeOption, @Nullable Assessment before, @Nullable String why,
 			Message total) {
-		return new ReportView.Size(sizeOption.shape().preset().map(Sides::size).orElse("Your layout"), why != null,
-				sizeOption.hosts(), sizeOption.services(), sizeOption.assessment().outage().words(),
-				sizeOption.assessment().loss().words(), sizeOption.assessment().availability().percent() + "%",
+		return new ReportView.Size(sizeOption.shape().preset().map(Sides::size).orElseGet(() -> name(sizeOption)),
+				why != null, sizeOption.shape().nodes().hosts(), sizeOption.shape().services(),
+				sizeOption.outage().words(), sizeOption.loss().words(), sizeOption.availability().percent() + "%",
 				SurvivalClaims.english(survives(sizeOption)),
 				Stream.of((before == null) ? "" : more(sizeOption, before), (why != null) ? why : "")
 					.filter((part) -> !part.isEmpty())
@@ -70,28 +73,29 @@ final class SizeTable {
 				total);
 	}
 
-	private static String more(SizeOption sizeOption, SizeOption before) {
+	private static String more(Assessment sizeOption, Assessment before) {
 		List<String> parts = new ArrayList<>();
-		long shorter = before.assessment().outage().typical() - sizeOption.assessment().outage().typical();
-		if (shorter != 0 && !before.lost().unbounded() && !sizeOption.lost().unbounded()) {
+		long shorter = before.outage().typical() - sizeOption.outage().typical();
+		if (shorter != 0 && !before.outage().lost().unbounded() && !sizeOption.outage().lost().unbounded()) {
 			parts.add("Failover is %d s %s.".formatted(Math.abs(shorter), (shorter > 0) ? "faster" : "slower"));
 		}
-		double year = (before.secondsPerYear() - sizeOption.secondsPerYear()) / 60;
-		if (Math.abs(year) >= 1) {
-			parts.add("Estimated yearly downtime is about %s %s.".formatted(KeyResults.roughly(Math.abs(year)),
-					(year > 0) ? "lower" : "higher"));
-		}
+
 		List<String> known = survives(before).stream().map(Message::key).toList();
 		// A claim with exceptions names hosts that this table doesn't show.
 		survives(sizeOption).stream()
 			.filter((claim) -> claim.arguments().isEmpty() && !known.contains(claim.key()))
 			.map(Message::english)
 			.forEach((one) -> parts.add("Survives " + Character.toLowerCase(one.charAt(0)) + one.substring(1) + "."));
+		Stream.of(Role.ETCD, Role.HAPROXY)
+			.filter((role) -> Order.hasOwnHosts(sizeOption.shape().nodes(), role)
+					&& !Order.hasOwnHosts(before.shape().nodes(), role))
+			.forEach((role) -> parts.add(Messages.text("why-hosts." + role.id())));
 		if (parts.isEmpty()) {
 			parts.add("No measurable benefit.");
 		}
-		return String.join(" ", parts) + " Needs " + counted(sizeOption.hosts() - before.hosts(), "host") + " and "
-				+ counted(sizeOption.services() - before.services(), "service") + ".";
+		return String.join(" ", parts) + " Needs "
+				+ counted(sizeOption.shape().nodes().hosts() - before.shape().nodes().hosts(), "host") + " and "
+				+ counted(sizeOption.shape().services() - before.shape().services(), "service") + ".";
 	}
 
 	private static String counted(int number, String what) {
@@ -99,8 +103,14 @@ final class SizeTable {
 				+ what + ((Math.abs(number) == 1) ? "" : "s");
 	}
 
-	private static List<Message> survives(SizeOption size) {
-		return new SurvivalClaims(size.assessment().survival()).survives();
+	private static List<Message> survives(Assessment size) {
+		return new SurvivalClaims(size.survival()).survives();
+	}
+
+	private static String name(Assessment size) {
+		Nodes nodes = size.shape().nodes();
+		return (size.plan().advice().given().isPresent() && nodes.equals(size.plan().shape().nodes())) ? "Your layout"
+				: Messages.text("size.hosts", nodes.databases(), nodes.hosts() - nodes.databases());
 	}
 
 }

@@ -1,7 +1,10 @@
 package dev.pghaadvisor.report;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -9,10 +12,12 @@ import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
@@ -122,6 +127,17 @@ final class Wording {
 			case DIRECT -> "The server's address.";
 			case MULTI_HOST -> "A list of all " + ((design == Design.SIMPLE) ? "database hosts." : "HAProxy hosts.");
 		};
+	}
+
+	/** Labels a change of answers. Those of custom rules are named by their question. */
+	static String action(Map<String, String> change, Answers now) {
+		return new TreeMap<>(change).entrySet().stream().map((one) -> {
+			boolean noPair = one.getKey().equals("hosts") && one.getValue().equals("two-and-witness")
+					&& !now.is("hosts", "two");
+			String key = "action." + one.getKey() + "." + (noPair ? "pair" : one.getValue());
+			return new Message(key, List.of(), "").in(Locale.ENGLISH)
+				.orElseGet(() -> answer(one.getKey(), one.getValue(), now.questionnaire()));
+		}).collect(Collectors.joining("; "));
 	}
 
 	/** Formats a question with an option. */

@@ -7,8 +7,8 @@ import java.util.OptionalDouble;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Remedy;
-import dev.pghaadvisor.advice.SizeOption;
 import dev.pghaadvisor.forecast.Assessment;
+import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -127,11 +127,13 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 
 		private static final double TENTHS = 10;
 
-		static SizeDocument of(SizeOption sizeOption, boolean recommended) {
-			return new SizeDocument(sizeOption.shape().size(), sizeOption.shape().design().id(), recommended,
-					sizeOption.hosts(), sizeOption.services(), sizeOption.lost().expected(), sizeOption.lost().worst(),
-					tenths(sizeOption.assessment().loss().seconds()), sizeOption.assessment().availability().percent(),
-					tenths(sizeOption.secondsPerYear() / 60));
+		static SizeDocument of(Assessment size, boolean recommended) {
+			Forecast lost = size.outage().lost();
+			Availability year = size.availability();
+			return new SizeDocument(size.shape().size(), size.shape().design().id(), recommended,
+					size.shape().nodes().hosts(), size.shape().services(), lost.expected(), lost.worst(),
+					tenths(size.loss().seconds()), year.percent(),
+					tenths((year.machineSeconds() + year.peopleSeconds()) / 60));
 		}
 
 		private static double tenths(double number) {

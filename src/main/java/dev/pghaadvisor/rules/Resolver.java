@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 import dev.pghaadvisor.questionnaire.Answers;
@@ -16,7 +17,11 @@ final class Resolver {
 
 	private final List<Rule> rules;
 
+	private final Map<String, Finding> defaults = new HashMap<>();
+
 	Resolver(List<Declaration> declarations, List<Rule> rules) {
+		declarations.forEach((one) -> this.defaults.put(one.key(), new Finding("default-" + one.key(),
+				new Effect.SetValue(one.key(), one.standard()), Map.of(), one.because(), one.sources())));
 		this.declarations = List.copyOf(declarations);
 		this.rules = rules.stream().filter((rule) -> rule.does(Effect.SetValue.class)).toList();
 	}
@@ -101,11 +106,23 @@ final class Resolver {
 						Map.of(declaration.follows(), answer), "You chose this value.", declaration.sources()));
 			}
 			if (values.putIfAbsent(key, declaration.standard()) == null) {
-				reasons.put(key, new Finding("default-" + key, new Effect.SetValue(key, declaration.standard()),
-						Map.of(), declaration.because(), declaration.sources()));
+				reasons.put(key, Objects.requireNonNull(this.defaults.get(key)));
 			}
 		}
 		return new Settings(values, reasons);
+	}
+
+	/** Resolves one setting for a design with automatic failover, without its reason. */
+	String resolve(String key, Map<String, String> options, Design design) {
+		Declaration declaration = this.declarations.stream()
+			.filter((one) -> one.key().equals(key))
+			.findFirst()
+			.orElseThrow();
+		return setting(key).stream()
+			.filter((rule) -> rule.fires(options, design, Failover.AUTOMATIC))
+			.map((rule) -> Objects.requireNonNull(value(rule, key)))
+			.reduce((one, next) -> isTaken(declaration, next, one) ? next : one)
+			.orElse(declaration.standard());
 	}
 
 	/**

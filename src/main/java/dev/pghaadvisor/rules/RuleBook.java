@@ -142,6 +142,13 @@ public final class RuleBook {
 		return resolver().resolve(answers, asIf, Failover.AUTOMATIC);
 	}
 
+	/** The size that a design would have with some other answers. */
+	public String size(Answers answers, Map<String, String> others, Design asIf) {
+		Map<String, String> options = new HashMap<>(answers.options());
+		options.putAll(others);
+		return this.resolver.resolve(Advice.SIZE, options, asIf);
+	}
+
 	private Advice advice(Answers answers, @Nullable Design design, Failover failover) {
 		List<Finding> findings = new ArrayList<>();
 		List<NearMiss> nearMisses = new ArrayList<>();
@@ -198,6 +205,10 @@ public final class RuleBook {
 	/** The design alone, or null if the answers rule out both. */
 	public @Nullable Design design(Answers answers) {
 		return this.judge.design(answers.options());
+	}
+
+	public boolean has(String rule) {
+		return this.traits.containsKey(rule);
 	}
 
 	/** A warning that no rule file has gets no traits. */

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.advice;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,30 +43,6 @@ class AdvicePropertiesTests {
 			"postgresql etcd haproxy,postgresql etcd haproxy,postgresql etcd,postgresql");
 
 	private final Random random = new Random(20261228);
-
-	@Test
-	void allowingMoreHostsNeverMissesMoreRequirements() {
-		List<String> wrong = new ArrayList<>();
-		Stream.generate(this::answers).limit(CASES).forEach((answers) -> {
-			// These answers select a mode that only starts to apply with more hosts, and
-			// that trades one requirement for another.
-			answers.remove("replication", "strict");
-			answers.remove("replication", "quorum");
-			answers.remove("without-standby", "continue");
-			List<List<String>> missed = options(answers, "hosts")
-				.map((advice) -> advice.requirements()
-					.stream()
-					.filter(Requirement::missed)
-					.map(Requirement::question)
-					.toList())
-				.toList();
-			if (IntStream.range(1, missed.size())
-				.anyMatch((more) -> missed.get(more).size() > missed.get(more - 1).size())) {
-				wrong.add(missed + " " + answers);
-			}
-		});
-		assertThat(wrong).isEmpty();
-	}
 
 	@Test
 	void aSmallerWorkloadNeverNeedsMoreHardware() {

@@ -85,7 +85,7 @@ class NoAnswerIsIgnoredTests {
 				recommendation.explanation()
 					.sizeOptions()
 					.stream()
-					.map((sizeOption) -> sizeOption.assessment().availability().budgetSeconds())
+					.map((sizeOption) -> sizeOption.availability().budgetSeconds())
 					.toList(),
 				recommendation.advice().settings().asMap(),
 				recommendation.warnings().stream().map(Finding::message).toList(),

@@ -25,7 +25,8 @@ class QuorumCommitTests {
 			"derive=all&rpo=zero&rto=hour, true, 1024",
 			"replication=strict&rpo=zero&without-standby=continue, true, 1024", "replication=quorum, false, 1",
 			"replication=quorum&write-load=heavy&rpo=minutes, false, 1",
-			"replication=quorum&without-standby=stop, false, 1", "derive=all&without-standby=continue, false, 1" })
+			"replication=quorum&without-standby=stop, false, 1",
+			"derive=all&without-standby=continue&rpo=minutes, false, 1" })
 	void neitherLagNorACrashHoldsUpAFailover(String query, boolean strict, long gibibytes) {
 		ClusterPlan plan = plan(query, Map.of());
 		assertThat(plan.synchronous().quorum()).isTrue();

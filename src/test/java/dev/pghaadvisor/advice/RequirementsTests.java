@@ -36,8 +36,8 @@ class RequirementsTests {
 			replication=quorum | rpo | missed | replication=strict
 			replication=quorum&rpo=minutes | rpo | met | ''
 			hosts=one&backups=none | availability | missed | backups=host
-			hosts=one | host-failures | missed | hosts=two-and-witness
-			hosts=one&criticality=internal | rto | not-covered | hosts=two-and-witness
+			hosts=one | host-failures | missed | hosts=two
+			hosts=one&criticality=internal | rto | not-covered | hosts=two
 			availability=99.99 | availability | missed | team=dba-on-call
 			rto=30s | rto | missed | rto=45s
 			sites=two&hosts=three | hosts | missed | second-site=one
@@ -46,7 +46,6 @@ class RequirementsTests {
 			platform=rhel-9&existing-data=same | existing-data | not-covered | platform=debian-13
 			platform=rhel-9&sites=two | sites | missed | platform=debian-13
 			routing=pooling&pooler=none | routing | not-covered | pooler=session
-			backups=own | backups | not-covered | ''
 			""")
 	void aVerdictComesWithTheSmallestChange(String query, String question, String status, String change) {
 		Recommendation advice = wizard(query, Map.of());
@@ -99,7 +98,7 @@ class RequirementsTests {
 		Recommendation advice = wizard("rpo=zero", hosts("postgresql etcd", "postgresql etcd", "etcd"));
 		assertThat(advice.plan().synchronous().strict()).isFalse();
 		assertThat(advice.explanation().remedy(verdict(advice, "rpo")).orElseThrow().inYaml())
-			.startsWith("To meet it, give db3 the role postgresql. In return: If no standby is available");
+			.startsWith("To meet it, give db3 the role postgresql. In return: Writes stop while no standby");
 		assertThat(advice.warnings()).extracting(Finding::rule).contains("one-replica-only");
 		assertThat(ADVISOR.withExampleAddresses(advice).warnings().toString()).doesNotContain("db1");
 	}
@@ -129,7 +128,7 @@ class RequirementsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "failure-domains=shared", "team=dba-on-call&failure-domains=shared", "team=none" })
 	void moreCopiesNeverRateWorse(String query) {
-		assertThat(Stream.of("hosts=three", "hosts=two", "hosts=one", "hosts=one&backups=none")
+		assertThat(Stream.of("hosts=three", "hosts=two&backups=s3", "hosts=one", "hosts=one&backups=none")
 			.map((layout) -> wizard(layout + "&" + query, Map.of()).assessment().availability())
 			.map((year) -> year.machineSeconds() + year.peopleSeconds())).isSorted();
 	}
@@ -209,6 +208,13 @@ class RequirementsTests {
 	void onlyANewClusterGetsAWatchdogThatItDidNotHave(String query, Watchdog fresh, Watchdog running) {
 		assertThat(wizard(query, Map.of()).plan().watchdog()).isEqualTo(fresh);
 		assertThat(wizard(query, Map.of("size", "full-3")).plan().watchdog()).isEqualTo(running);
+	}
+
+	@Test
+	void aRemedyThatRaisesTheHostLimitSaysSo() {
+		Recommendation advice = wizard("sites=two&hosts=three", Map.of());
+		assertThat(advice.explanation().remedy(verdict(advice, "hosts")).orElseThrow().inYaml())
+			.contains("The second site's hosts come on top of your limit.");
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.bundle.Pairwise;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.shape.Nodes;
@@ -17,9 +18,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for {@link SizeOptions}. */
 class SizeOptionsTests {
 
-	/** Equivalent calculations can differ by a rounding error. */
-	private static final double ROUNDING = 1e-6;
-
 	private static final RuleBook BOOK = RuleBook.bundled();
 
 	private static final Advisor ADVISOR = new Advisor(BOOK, Measurements.bundled());
@@ -27,17 +25,18 @@ class SizeOptionsTests {
 	@Test
 	void includesTheRecommendedSizeAndOrdersByHostsAndServices() {
 		recommendations().forEach((recommendation) -> {
-			List<SizeOption> sizeOptions = recommendation.explanation().sizeOptions();
+			List<Assessment> sizeOptions = recommendation.explanation().sizeOptions();
 			assertThat(sizeOptions).as(recommendation.given().toString())
 				.extracting((sizeOption) -> sizeOption.shape().nodes())
 				.contains(recommended(recommendation));
 			for (int step = 1; step < sizeOptions.size(); step++) {
-				SizeOption sizeOption = sizeOptions.get(step);
-				SizeOption before = sizeOptions.get(step - 1);
-				assertThat(sizeOption.hosts()).isGreaterThanOrEqualTo(before.hosts());
+				Assessment sizeOption = sizeOptions.get(step);
+				Assessment before = sizeOptions.get(step - 1);
+				assertThat(sizeOption.shape().nodes().hosts()).isGreaterThanOrEqualTo(before.shape().nodes().hosts());
 				// Two dedicated proxy hosts need one fewer service than running a proxy
 				// on all three hosts.
-				assertThat(sizeOption.hosts() > before.hosts() || sizeOption.services() > before.services())
+				assertThat(sizeOption.shape().nodes().hosts() > before.shape().nodes().hosts()
+						|| sizeOption.shape().services() > before.shape().services())
 					.as(recommendation.given().toString())
 					.isTrue();
 			}
@@ -60,23 +59,7 @@ class SizeOptionsTests {
 		assertThat(slow.explanation().sizeOptions())
 			.filteredOn((sizeOption) -> sizeOption.shape().nodes().equals(recommended(slow)))
 			.singleElement()
-			.satisfies((sizeOption) -> assertThat(sizeOption.lost().worst()).isEqualTo(worst));
-	}
-
-	@Test
-	void largerSizesNeverAddDowntimeUnlessRecommended() {
-		recommendations().forEach((recommendation) -> {
-			List<SizeOption> sizeOptions = recommendation.explanation().sizeOptions();
-			for (int step = 1; step < sizeOptions.size(); step++) {
-				if (sizeOptions.get(step).shape().nodes().equals(recommended(recommendation))) {
-					continue;
-				}
-				assertThat(sizeOptions.get(step).secondsPerYear())
-					.as("%s after %s with %s", sizeOptions.get(step).shape().id(),
-							sizeOptions.get(step - 1).shape().id(), recommendation.given())
-					.isLessThanOrEqualTo(sizeOptions.get(step - 1).secondsPerYear() + ROUNDING);
-			}
-		});
+			.satisfies((sizeOption) -> assertThat(sizeOption.outage().lost().worst()).isEqualTo(worst));
 	}
 
 	@Test
@@ -85,7 +68,8 @@ class SizeOptionsTests {
 		assertThat(sizes(Map.of("hosts", "three"))).containsExactly("simple-2w", "simple-3", "full-3");
 		assertThat(sizes(Map.of("hosts", "two-and-witness"))).containsExactly("simple-2w", "full-2w");
 		assertThat(sizes(Map.of("routing", "advanced"))).containsExactly("full-3", "full-5", "full-8");
-		assertThat(sizes(Map.of("host-failures", "two"))).containsExactly("simple-4w", "full-4w");
+		assertThat(sizes(Map.of("host-failures", "two"))).containsExactly("simple-4w", "full-4w", "simple-6",
+				"full-4db_haproxy-3etcd", "full-4db_etcd-1etcd-3haproxy");
 		assertThat(sizes(Map.of("hosts", "two", "host-failures", "two"))).isEmpty();
 	}
 

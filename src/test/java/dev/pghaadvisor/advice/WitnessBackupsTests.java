@@ -106,16 +106,11 @@ class WitnessBackupsTests {
 	@ParameterizedTest
 	@CsvSource({ "platform=debian-13", "criticality=revenue read-scaling=now", "sites=two-and-witness",
 			"network=routed" })
-	void twoServersAndABackupHostAreToldToUseAWitnessFirst(String more) {
-		Map<String, String> answers = answers("hosts=two " + more);
-		Recommendation two = ADVISOR.consult(answers, Map.of());
-		answers.putAll(Map.of("hosts", "two-and-witness", "backups", "witness"));
-		ClusterPlan three = ADVISOR.consult(answers, Map.of()).plan();
-
-		assertThat(new ReportWriter(ADVISOR).bundle(two).file("report.md").text().lines().limit(12))
-			.anyMatch((line) -> line.contains("Use your third machine as a witness"));
-		assertThat(three.allHosts()).hasSize(3);
-		assertThat(three.shape().single()).isFalse();
+	void theBackupHostOfTwoServersVotes(String more) {
+		ClusterPlan plan = ADVISOR.consult(answers("hosts=two " + more), Map.of()).plan();
+		assertThat(plan.allHosts()).hasSize(3);
+		assertThat(backupHost(plan)).isEqualTo("witness1");
+		assertThat(plan.shape().single()).isFalse();
 	}
 
 }

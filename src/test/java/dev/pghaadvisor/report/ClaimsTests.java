@@ -241,8 +241,8 @@ class ClaimsTests {
 
 	@Test
 	void readsOnlyStayUpIfAReplicaIsLeft() {
-		assertThat(view("criticality=revenue&read-scaling=now&reporting=replica", Map.of()).toString())
-			.contains(Messages.text("contrast.reads.stop"))
+		assertThat(view("criticality=revenue&read-scaling=now&reporting=replica&read-fallback=nowhere", Map.of())
+			.toString()).contains(Messages.text("contrast.reads.stop"))
 			.doesNotContain(Messages.text("haproxy.effect.own-hosts"));
 		assertThat(SEEDED).filteredOn((one) -> one.assessment().reads() != ReplicaReads.CONTINUE)
 			.isNotEmpty()

@@ -139,8 +139,7 @@ class HeadlineTests {
 	void aReportWithoutFailoverSaysSoAndPromisesNoFailoverTime() {
 		assertThat(planned().filter((one) -> one.plan().shape().single()).toList()).isNotEmpty().allSatisfy((one) -> {
 			ReportView view = WRITER.view(one);
-			assertThat(view.headline())
-				.endsWith(view.facts().suggested() ? "and get automatic failover" : ": no automatic failover");
+			assertThat(view.headline()).endsWith(": no automatic failover");
 			assertThat(tile(view, "Write outage").value()).startsWith("until ");
 			assertThat(view.brief().whenTheLeaderDies()).doesNotContainPattern("\\d s");
 			assertThat(view.comparison()).isEmpty();

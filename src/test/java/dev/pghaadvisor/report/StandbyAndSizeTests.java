@@ -29,10 +29,9 @@ class StandbyAndSizeTests {
 			sites=two                            | rpo             | met         | If the leading site fails
 			sites=distant                        | rto             | met         | until you promote
 			sites=two&drivers=single-host        | drivers         | not-covered | change a DNS name
-			hosts=two&drivers=single-host        | drivers         | not-covered | change a DNS name
-			network=other-cloud&load-balancer=none | drivers       | not-covered | you have none
+			hosts=two&backups=own&drivers=single-host | drivers         | not-covered | change a DNS name
 			failover-errors=not-tolerated        | failover-errors | not-covered | must reconnect
-			hosts=two&read-scaling=now           | read-scaling    | met         | at its own address
+			hosts=two&backups=own&read-scaling=now | read-scaling    | met         | at its own address
 			existing-data=same                   | existing-data   | met         | PostgreSQL 11 or later
 			""")
 	void aVerdictHoldsOrNamesItsLimit(String query, String question, String status, String reason) {
@@ -107,10 +106,10 @@ class StandbyAndSizeTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			rpo=zero&sites=two     | zero-loss-ends-at-the-site
 			sites=distant          | standby-site-can-lack-commits
-			hosts=two              | standby-server-can-lack-commits
+			hosts=two&backups=own  | standby-server-can-lack-commits
 			criticality=internal   | async-can-lose-commits
-			workload=large         | business-has-no-watchdog
-			criticality=revenue    | unknown-hardware-may-be-shared
+			watchdog=none          | business-has-no-watchdog
+			criticality=revenue    | commits-wait-without-a-replica
 			""")
 	void aSkippedQuestionIsTheMainRiskOnlyIfNoCommitIsAtRisk(String query, String rule) {
 		assertThat(view(query).brief().mainRisk()).extracting(ReportView.Notice::rule).containsExactly(rule);

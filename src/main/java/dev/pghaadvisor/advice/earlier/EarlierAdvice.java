@@ -84,8 +84,8 @@ final class EarlierAdvice {
 	}
 
 	/**
-	 * Earlier releases suggested no write load, no watchdog for a business application,
-	 * and across three sites quorum commit only for zero loss.
+	 * Earlier releases suggested no write load, and across three sites quorum commit only
+	 * for zero loss.
 	 */
 	static Intent keepSuggestions(Intent intent) {
 		Answers answers = intent.answers();
@@ -95,13 +95,12 @@ final class EarlierAdvice {
 			.stream()
 			.filter((answer) -> answer.source() == AnswerSource.DERIVED)
 			.map(Answer::question)
-			.filter((
-					question) -> question.id().equals("write-load")
-							|| question.id().equals("watchdog") && answers.is("criticality", "business")
-									&& answers.is("watchdog", "softdog")
-							|| across && question.id().equals("replication"))
+			.filter((question) -> question.id().equals("write-load")
+
+					|| across && question.id().equals("replication"))
 			.collect(Collectors.toMap(Question::id, Question::defaultOption));
-		return (Built.isIn(intent.fields()) && !defaults.isEmpty()) ? intent.answering(defaults) : intent;
+		return (intent.layout().running() == null) ? intent
+				: intent.answering(Built.isIn(intent.fields()) ? defaults : Map.of()).keeping(Intent.Kept.SUGGESTIONS);
 	}
 
 	/** A request without derived answers can predate the question about replication. */

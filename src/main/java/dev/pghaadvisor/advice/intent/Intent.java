@@ -42,6 +42,11 @@ public record Intent(Answers answers, AskedLayout layout, Map<String, Object> fi
 		/** Quorum commit is suggested without strict mode. */
 		PLAIN_QUORUM,
 
+		/**
+		 * The watchdog, the mode and the replica lag are suggested as they used to be.
+		 */
+		SUGGESTIONS,
+
 		/** The replication mode stays, even where quorum commit is suggested. */
 		REPLICATION
 
@@ -83,6 +88,11 @@ public record Intent(Answers answers, AskedLayout layout, Map<String, Object> fi
 	/** Returns whether the request asks for today's advice, as the pages do. */
 	public boolean isNew() {
 		return !Built.isIn(this.fields) && (this.answers.derive() == Derive.ALL || Built.asksForDesign(this.fields));
+	}
+
+	/** Returns whether the advisor chooses what a new cluster's request leaves out. */
+	public boolean isOpen() {
+		return this.layout.running() == null && this.answers.derive() == Derive.ALL;
 	}
 
 	/** The hosts as they were sent. */

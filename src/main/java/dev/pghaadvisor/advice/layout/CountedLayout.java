@@ -8,6 +8,7 @@ import java.util.Optional;
 import dev.pghaadvisor.advice.intent.TypedHost;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
@@ -27,19 +28,19 @@ final class CountedLayout {
 
 	static Layout of(RuleBook book, Layout preset, List<TypedHost> hosts) {
 		Advice today = preset.advice();
-		Footprint advised = today.settings().value(Footprint.CHOICE);
+		Nodes advised = preset.shape().nodes();
 		if (hosts.size() < FEWEST || hosts.size() == advised.hosts()) {
 			return preset;
 		}
-		Footprint size = fitting(today, hosts.size()).orElse(advised);
+		Nodes size = fitting(today, hosts.size()).map(Footprint::nodes).orElse(advised);
 		if (size.hosts() > hosts.size()) {
 			return preset;
 		}
-		Advice advice = (size == advised) ? today
+		Advice advice = size.equals(advised) ? today
 				: GivenAdvice.of(book, today.answers(),
-						new Built(size, GivenAdvice.entry(book, today.answers(), size.nodes(), preset.shape().entry())),
+						new Built(size, GivenAdvice.entry(book, today.answers(), size, preset.shape().entry())),
 						Messages.text("layout.counted.entered", hosts.size()));
-		return new Layout(advice, Shape.of(advice), null, hosts.size() - size.hosts(),
+		return new Layout(advice, Shape.of(advice).with(size), null, hosts.size() - size.hosts(),
 				List.of(notice(size, advised, hosts)));
 	}
 
@@ -56,17 +57,16 @@ final class CountedLayout {
 				.thenComparing(Footprint::hosts));
 	}
 
-	private static Finding notice(Footprint size, Footprint advised, List<TypedHost> hosts) {
+	private static Finding notice(Nodes size, Nodes advised, List<TypedHost> hosts) {
 		List<TypedHost> unused = hosts.subList(size.hosts(), hosts.size());
-		Message placed = LayoutNotices.runsOn(Role.POSTGRESQL, hosts.subList(0, size.nodes().databases()))
+		Message placed = LayoutNotices.runsOn(Role.POSTGRESQL, hosts.subList(0, size.databases()))
 			.then(unused.isEmpty() ? Message.NONE : Message.of("layout.unused", LayoutNotices.names(unused)));
-		Message change = (size == advised) ? Message.NONE
-				: Message.of("layout.advised", LayoutNotices.size(advised.nodes()))
-					.then(advised.nodes().single() ? Message.of("layout.counted.enter-one")
+		Message change = size.equals(advised) ? Message.NONE
+				: Message.of("layout.advised", LayoutNotices.size(advised))
+					.then(advised.single() ? Message.of("layout.counted.enter-one")
 							: Message.of("layout.counted.enter", advised.hosts()));
-		return LayoutNotices.of(
-				"hosts-decide-the-size", LayoutNotices
-					.withHosts(Message.of("layout.counted", hosts.size(), LayoutNotices.size(size.nodes())), placed),
+		return LayoutNotices.of("hosts-decide-the-size",
+				LayoutNotices.withHosts(Message.of("layout.counted", hosts.size(), LayoutNotices.size(size)), placed),
 				change, Message.of("layout.counted.because"));
 	}
 

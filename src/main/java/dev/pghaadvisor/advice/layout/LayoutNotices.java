@@ -37,6 +37,21 @@ public final class LayoutNotices {
 		return Finding.notice(id, Finding.Kind.LAYOUT, Harm.MODERATE, new Words(message, change, because));
 	}
 
+	/** Names a requirement that the usual settings would have missed. */
+	static Finding otherSettings(Trial usual, Trial chosen) {
+		String gained = usual.unmet()
+			.stream()
+			.filter((question) -> chosen.statuses().get(question) != usual.statuses().get(question))
+			.findFirst()
+			.orElse("host-failures");
+		String key = usual.nodes().single() ? "search.backups"
+				: chosen.nodes().single() ? "search.servers"
+						: (chosen.nodes().hosts() < usual.nodes().hosts() && !chosen.nodes().has(Role.ETCD))
+								? "layout.etcd.because" : "search.mode";
+		return Finding.notice("settings-meet-more-requirements", Finding.Kind.RISK, Harm.NOTE, new Words(
+				Message.of(key), Message.NONE, Message.of("search.because", Message.of("requirement." + gained))));
+	}
+
 	/** Only the second sentence can name hosts. */
 	static Message withHosts(Message layout, Message hosts) {
 		return Message.of(WITH_HOSTS, layout, hosts);

@@ -1,11 +1,15 @@
 package dev.pghaadvisor.advice.layout;
 
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 import dev.pghaadvisor.advice.intent.AskedLayout;
+import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
-import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
@@ -14,11 +18,13 @@ import dev.pghaadvisor.rules.RuleBook;
  * How a request becomes a layout:
  * <ol>
  * <li>The rules choose the design, unless the request has a wish ({@link ChosenDesign}).
- * <li>The rules choose the size, unless another misses fewer requirements
- * ({@link BestSize}).
+ * <li>A {@link Search} takes the first of the {@link Candidates} that meet the most
+ * requirements.
  * <li>A running cluster keeps its layout instead ({@link RunningLayout}). For a new one,
  * the number of hosts selects a preset ({@link CountedLayout}).
  * <li>Stated roles or an existing etcd change that layout ({@link StatedLayout}).
+ * <li>If a requirement is still unmet, the search repeats this with the other
+ * {@link OpenAnswers}.
  * </ol>
  */
 public final class Layouts {
@@ -27,9 +33,20 @@ public final class Layouts {
 
 	private final AskedLayout asked;
 
-	private Layouts(RuleBook book, AskedLayout asked) {
+	private final Intent intent;
+
+	private final Search search = new Search();
+
+	private final Function<Answers, Map<String, String>> kept;
+
+	/**
+	 * @param kept the answers that replace today's suggestions, once the hosts are known
+	 */
+	public Layouts(RuleBook book, Intent intent, Function<Answers, Map<String, String>> kept) {
+		this.kept = kept;
 		this.book = book;
-		this.asked = asked;
+		this.intent = intent;
+		this.asked = intent.layout();
 	}
 
 	/**
@@ -37,43 +54,73 @@ public final class Layouts {
 	 * @throws InvalidInventoryException if the roles are unsafe, or out of a running
 	 * cluster's reach
 	 */
-	public static Optional<Layout> choose(RuleBook book, Answers answers, AskedLayout asked) {
-		Layouts layouts = new Layouts(book, asked);
-		return layouts.of(answers).flatMap((layout) -> {
-			// Suggestions such as strict mode depend on the hosts that the cluster really
-			// has.
+	public Optional<Layout> choose() {
+		Answers answers = OpenAnswers.preferred(this.intent);
+		return fitted(answers).map((usual) -> {
+			Layout best = this.search.best(usual,
+					OpenAnswers.alternatives(this.intent, usual)
+						.flatMap((change) -> fitted(answers.adjusted(change)).stream())
+						.iterator());
+			return (best == usual) ? usual
+					: best.noting(LayoutNotices.otherSettings(trial(usual).orElseThrow(), trial(best).orElseThrow()));
+		});
+	}
+
+	/** The layout's verdicts on example hosts. */
+	public Optional<Trial> trial(Layout layout) {
+		return this.search.trial(layout);
+	}
+
+	private Optional<Layout> fitted(Answers answers) {
+		return informed(answers).flatMap((layout) -> {
+			Map<String, String> change = new HashMap<>(BackupPlace.change(this.intent, layout));
+			change.putAll(OpenAnswers.fitting(this.intent, layout));
+			change.putAll(this.kept.apply(layout.advice().answers()));
+			return change.isEmpty() ? Optional.of(layout) : informed(layout.advice().answers().adjusted(change));
+		});
+	}
+
+	/**
+	 * Suggestions such as strict mode depend on the hosts that the cluster really has.
+	 */
+	private Optional<Layout> informed(Answers answers) {
+		return of(answers).flatMap((layout) -> {
 			Answers informed = layout.advice().given().isPresent() ? answers.knowing(layout.facts()) : answers;
-			return informed.options().equals(answers.options()) ? Optional.of(layout) : layouts.of(informed);
+			return informed.options().equals(answers.options()) ? Optional.of(layout) : of(informed);
 		});
 	}
 
 	private Optional<Layout> of(Answers answers) {
 		ChosenDesign chosen = new ChosenDesign(this.book, this.asked.wish());
 		Advice ruled = (this.asked.running() != null) ? this.book.advise(answers) : chosen.advise(answers);
-		return onHosts(sized(ruled)).map((layout) -> (layout.advice().design() == ruled.design())
-				? chosen.notice(ruled).map(layout::noting).orElse(layout) : despiteWish(ruled, layout));
+		return onHosts(ruled, Layout.preset(ruled).map(this::sized))
+			.map((layout) -> (layout.advice().design() == ruled.design())
+					? chosen.notice(ruled).map(layout::noting).orElse(layout) : despiteWish(ruled, layout));
 	}
 
-	private Advice sized(Advice ruled) {
-		Advice best = this.asked.wish().kept() ? ruled : BestSize.of(this.book, ruled);
+	private Layout sized(Layout ruled) {
+		Iterator<Layout> candidates = Candidates.of(this.book, ruled, this.asked).iterator();
+		Layout best = this.search.best(candidates.next(), candidates);
 		int hosts = this.asked.hosts().size();
-		if (best == ruled || hosts == 0 || hosts == Shape.of(best).nodes().hosts()) {
+		if (best == ruled || hosts == 0 || hosts == best.shape().nodes().hosts()) {
 			return best;
 		}
 		// Hosts that don't match the best size keep the entry point that the rules give
 		// them.
-		boolean otherEntry = Shape.of(best).entry() != Shape.of(ruled).entry();
+		boolean otherEntry = best.shape().entry() != ruled.shape().entry();
 		// Hosts for the rules' size keep it, even if a smaller one would leave room for a
 		// standby.
-		boolean filled = ruled.answers().is("sites", "two", "distant") && hosts == Shape.of(ruled).nodes().hosts();
+		boolean filled = ruled.advice().answers().is("sites", "two", "distant")
+				&& hosts == ruled.shape().nodes().hosts();
 		return (otherEntry || filled) ? ruled : best;
 	}
 
-	private Optional<Layout> onHosts(Advice today) {
+	private Optional<Layout> onHosts(Advice ruled, Optional<Layout> advised) {
 		Built running = this.asked.running();
-		Optional<Layout> usual = (running != null) ? Optional.of(RunningLayout.of(this.book, today, running))
-				: Layout.preset(today).map((preset) -> CountedLayout.of(this.book, preset, this.asked.hosts()));
-		return usual.map((layout) -> StatedLayout.of(this.book, today, layout, this.asked));
+		Optional<Layout> usual = (running != null) ? Optional.of(RunningLayout.of(this.book, ruled, advised, running))
+				: advised.map((preset) -> CountedLayout.of(this.book, preset, this.asked.hosts()));
+		return usual.map((layout) -> StatedLayout.of(this.book, ruled, advised.orElse(layout).shape().nodes(), layout,
+				this.asked));
 	}
 
 	/**
@@ -81,10 +128,11 @@ public final class Layouts {
 	 * advice.
 	 */
 	private Layout despiteWish(Advice ruled, Layout layout) {
-		return (this.asked.wish().kept() && ruled.given().isPresent())
-				? onHosts(this.book.advise(ruled.answers())).filter((today) -> today.shape().equals(layout.shape()))
-					.orElse(layout)
-				: layout;
+		if (!this.asked.wish().kept() || ruled.given().isEmpty()) {
+			return layout;
+		}
+		Advice own = this.book.advise(ruled.answers());
+		return onHosts(own, Layout.preset(own)).filter((today) -> today.shape().equals(layout.shape())).orElse(layout);
 	}
 
 }

@@ -18,8 +18,7 @@ final class RunningLayout {
 	private RunningLayout() {
 	}
 
-	static Layout of(RuleBook book, Advice today, Built built) {
-		Optional<Layout> advised = Layout.preset(today);
+	static Layout of(RuleBook book, Advice today, Optional<Layout> advised, Built built) {
 		if (advised.isPresent() && Built.of(advised.get().shape()).equals(built)) {
 			return advised.get();
 		}

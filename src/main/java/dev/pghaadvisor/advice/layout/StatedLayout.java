@@ -33,7 +33,7 @@ final class StatedLayout {
 	 * @param today the rules' advice, which can be blocked if a cluster is running
 	 * @param usual the layout without the roles
 	 */
-	static Layout of(RuleBook book, Advice today, Layout usual, AskedLayout asked) {
+	static Layout of(RuleBook book, Advice today, Nodes advised, Layout usual, AskedLayout asked) {
 		Built running = asked.running();
 		Shape shape = usual.shape();
 		boolean existingEtcd = asked.existingEtcd() || assumesEtcd(today.answers(), asked);
@@ -55,7 +55,7 @@ final class StatedLayout {
 		}
 		else if (!asked.hosts().isEmpty()) {
 			notices.add(LayoutNotices.of("roles-decide-the-layout", files(nodes, asked.hosts()),
-					existingEtcd ? Message.NONE : instead(Shape.of(today).nodes(), nodes), because));
+					existingEtcd ? Message.NONE : instead(advised, nodes), because));
 		}
 		notices.addAll(shortfalls(today, nodes));
 		return new Layout(advice, Shape.of(advice).with(nodes), (running != null) ? shape : null, 0, notices);

@@ -55,15 +55,6 @@ public final class Trial {
 		return this.statuses;
 	}
 
-	/** The estimated availability in percent. */
-	public String percent() {
-		return this.assessment.availability().percent();
-	}
-
-	public Advice advice() {
-		return sketch().advice();
-	}
-
 	public Nodes nodes() {
 		return sketch().shape().nodes();
 	}
@@ -79,6 +70,15 @@ public final class Trial {
 			.stream()
 			.filter((question) -> this.statuses.get(question) == Requirement.Status.MISSED)
 			.toList();
+	}
+
+	/** The questions whose requirements are missed or left to the user. */
+	public List<String> unmet() {
+		return this.statuses.keySet().stream().filter((question) -> !meets(question)).sorted().toList();
+	}
+
+	boolean mightImprove() {
+		return unmet().stream().anyMatch((question) -> Requirements.isWithinReach(question, this.assessment));
 	}
 
 	/** Returns whether the full plan keeps every invariant. */

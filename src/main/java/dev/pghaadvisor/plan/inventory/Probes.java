@@ -1,10 +1,14 @@
 package dev.pghaadvisor.plan.inventory;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.shape.Balancer;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Shape;
 
 /**
  * The load balancer's health check settings.
@@ -51,6 +55,16 @@ public record Probes(int intervalSeconds, int threshold, List<Cidr> networks) {
 				: "Leave this empty. Probes from "
 						+ balancer.probeSources().stream().map(Cidr::toString).collect(Collectors.joining(" and "))
 						+ " are always allowed.";
+	}
+
+	/** Lets the user's own load balancer probe every second, as HAProxy does. */
+	public static Inventory suggest(Shape shape, Inventory inventory) {
+		if (shape.entry() != ClientAccess.EXTERNAL_LB) {
+			return inventory;
+		}
+		Map<InventoryField<?>, Object> values = new HashMap<>(inventory.values());
+		values.put(InventoryFields.PROBE_INTERVAL_SECONDS, 1);
+		return new Inventory(values);
 	}
 
 }

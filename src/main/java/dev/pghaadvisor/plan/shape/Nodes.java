@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -61,6 +62,13 @@ public record Nodes(List<Set<Role>> roles) {
 		return new Nodes(this.roles.stream()
 			.map((host) -> host.stream().filter((role) -> role != Role.HAPROXY).collect(Collectors.toSet()))
 			.filter((host) -> !host.isEmpty())
+			.toList());
+	}
+
+	/** Adds hosts for HAProxy. Without any, it runs on the database hosts. */
+	public Nodes withProxies(int dedicated) {
+		return (dedicated > 0) ? plus(dedicated, Role.HAPROXY) : new Nodes(this.roles.stream()
+			.map((host) -> host.contains(Role.POSTGRESQL) ? EnumSet.of(Role.HAPROXY, host.toArray(Role[]::new)) : host)
 			.toList());
 	}
 

@@ -1,10 +1,10 @@
-package dev.pghaadvisor.advice;
+package dev.pghaadvisor.advice.layout;
 
 import java.util.Map;
 import java.util.Optional;
 
 import dev.pghaadvisor.advice.intent.Intent;
-import dev.pghaadvisor.advice.layout.Layout;
+
 import dev.pghaadvisor.plan.inventory.WitnessBackups;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.AnswerSource;
@@ -14,7 +14,7 @@ import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.Words;
 
 /** The hosts decide whether the witness or another machine keeps the backups. */
-final class BackupPlace {
+public final class BackupPlace {
 
 	private static final String QUESTION = "backups";
 
@@ -33,18 +33,20 @@ final class BackupPlace {
 		}
 		Shape shape = layout.shape();
 		boolean derived = answers.answer(QUESTION).source() == AnswerSource.DERIVED;
+		boolean hasVoter = shape.etcdOnDatabaseHosts() && !shape.nodes().onlyEtcd().isEmpty();
 		boolean named = WitnessBackups.named(intent.fields()).filter(shape.nodes().onlyEtcd()::contains).isPresent();
 		if (!answers.is(QUESTION, WITNESS)) {
-			return (named && (derived || answers.is(QUESTION, HOST))) ? Map.of(QUESTION, WITNESS) : Map.of();
+			boolean spare = derived && intent.isOpen() && answers.is(QUESTION, HOST) && hasVoter
+					&& answers.is("sites", "one", "three") && !WitnessBackups.hasAddress(intent.fields());
+			return (spare || named && (derived || answers.is(QUESTION, HOST))) ? Map.of(QUESTION, WITNESS) : Map.of();
 		}
 		// A suggestion never replaces a backup host that the request names.
-		boolean elsewhere = derived && !named
-				&& (WitnessBackups.hasAddress(intent.fields()) || !shape.nodes().hasWitness());
+		boolean elsewhere = derived && !named && (WitnessBackups.hasAddress(intent.fields()) || !hasVoter);
 		return (elsewhere || !shape.backupsOnWitness()) ? Map.of(QUESTION, HOST) : Map.of();
 	}
 
 	/** Says that the witness can't keep the backups, although the user chose it. */
-	static Optional<Finding> notice(Answers asked, Shape shape) {
+	public static Optional<Finding> notice(Answers asked, Shape shape) {
 		return (asked.is(QUESTION, WITNESS) && asked.answer(QUESTION).source() == AnswerSource.GIVEN
 				&& shape.extraBackupHost())
 						? Optional.of(Finding.notice("backups-need-a-host", Finding.Kind.RISK, Harm.SERIOUS,

@@ -1,0 +1,54 @@
+package dev.pghaadvisor.advice.layout;
+
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Optional;
+
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.questionnaire.Derive;
+import dev.pghaadvisor.rules.Advice;
+
+/** Judges one request's candidates on example hosts, each at most once. */
+final class Search {
+
+	private static final Comparator<Trial> FEWEST_UNMET = Comparator.comparing((Trial trial) -> trial.missed().size())
+		.thenComparing((trial) -> trial.nodes().single())
+		.thenComparing((trial) -> trial.unmet().size());
+
+	private final Map<Advice, Optional<Trial>> judged = new IdentityHashMap<>();
+
+	/**
+	 * The first of the candidates that meet the most. Stops once no later one could meet
+	 * more.
+	 */
+	Layout best(Layout first, Iterator<Layout> others) {
+		Layout best = first;
+		while (trial(best).filter(Trial::mightImprove).isPresent() && others.hasNext()) {
+			Trial known = trial(best).orElseThrow();
+			Layout other = others.next();
+			if (trial(other).filter((trial) -> FEWEST_UNMET.compare(trial, known) < 0 && trial.isSound()).isPresent()) {
+				best = other;
+			}
+		}
+		return best;
+	}
+
+	/** Returns empty if the other settings rule this layout out. */
+	Optional<Trial> trial(Layout layout) {
+		return this.judged.computeIfAbsent(layout.advice(), (advice) -> {
+			try {
+				Inventory example = Inventory.example(layout.shape());
+				return Optional.of(Trial.of(advice, layout.shape(),
+						(advice.answers().derive() == Derive.ALL) ? Probes.suggest(layout.shape(), example) : example));
+			}
+			catch (InvalidInventoryException ex) {
+				return Optional.empty();
+			}
+		});
+	}
+
+}

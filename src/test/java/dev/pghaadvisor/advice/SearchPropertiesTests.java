@@ -1,0 +1,160 @@
+package dev.pghaadvisor.advice;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.advice.layout.Trial;
+import dev.pghaadvisor.forecast.Survival;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.settings.Watchdog;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.support.Exhaustive;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * What the search promises for any answers. Run more cases with
+ * {@code -Dproperties.cases=N}.
+ */
+@Exhaustive
+class SearchPropertiesTests {
+
+	private static final int CASES = Integer.getInteger("properties.cases", 100);
+
+	private static final Advisor ADVISOR = Recommendations.ADVISOR;
+
+	private static final List<String> SETTINGS = List.of("replication", "without-standby", "backups", "read-age",
+			"read-fallback", "pooler", "watchdog");
+
+	private final List<String> wrong = new ArrayList<>();
+
+	@Test
+	void noOtherOpenSettingsMeetMore() {
+		cases().limit(CASES / 3).forEach((asked) -> trial(asked).ifPresent((chosen) -> {
+			Answers answers = Answers.of(ADVISOR.questionnaire(), asked);
+			Stream<Map<String, String>> others = Stream.of(asked);
+			// These three interact, so every combination is tried.
+			for (String setting : SETTINGS.subList(0, 3)) {
+				others = answers.isOpen(setting) ? others.flatMap((one) -> each(one, setting)) : others;
+			}
+			Stream.concat(others, SETTINGS.stream().filter(answers::isOpen).flatMap((setting) -> each(asked, setting)))
+				.forEach((other) -> trial(other).filter((trial) -> meetsMore(trial, chosen, asked))
+					.ifPresent((trial) -> this.wrong
+						.add(chosen.unmet() + " for " + asked + ", but " + trial.unmet() + " for " + other)));
+		}));
+		assertThat(this.wrong).isEmpty();
+	}
+
+	/** The wish to keep writing has no verdict, but is a stated need too. */
+	private static boolean meetsMore(Trial other, Trial chosen, Map<String, String> asked) {
+		boolean stops = "continue".equals(asked.get("without-standby")) && other.sketch().synchronous().strict()
+				&& !chosen.sketch().synchronous().strict();
+		return !stops && chosen.unmet().containsAll(other.unmet()) && other.unmet().size() < chosen.unmet().size();
+	}
+
+	@Test
+	void allowingMoreHostsNeverMissesMore() {
+		cases()
+			.forEach((asked) -> steps(asked, "hosts", (fewer, more) -> more.missed().size() > fewer.missed().size()));
+		assertThat(this.wrong).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "without-standby=continue&rto=hour", "criticality=internal&replication=strict&backups=s3",
+			"rto=45s&reporting=replica&sites=three&etcd=existing",
+			"criticality=internal&rpo=zero&without-standby=stop&sites=three",
+			"rto=hour&rpo=zero&without-standby=stop&sites=two&second-site=three",
+			"without-standby=stop&reporting=replica&sites=two-and-witness" })
+	void norDoesItWhereOneNeedCostsAnother(String query) {
+		steps(Recommendations.answers("derive=all&" + query), "hosts",
+				(fewer, more) -> more.missed().size() > fewer.missed().size());
+		assertThat(this.wrong).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "criticality", "availability", "rto", "rpo", "host-failures" })
+	void aStricterNeedNeverGivesAWeakerCluster(String need) {
+		cases().limit(CASES / 3)
+			.forEach((asked) -> steps(asked, need,
+					(lax, strict) -> isStrongerSomewhere(lax, strict) && !isStrongerSomewhere(strict, lax)));
+		assertThat(this.wrong).isEmpty();
+	}
+
+	private static boolean isStrongerSomewhere(Trial one, Trial other) {
+		List<Boolean> own = guarantees(one);
+		List<Boolean> others = guarantees(other);
+		return IntStream.range(0, own.size()).anyMatch((index) -> own.get(index) && !others.get(index));
+	}
+
+	private static List<Boolean> guarantees(Trial trial) {
+		ClusterPlan plan = trial.sketch();
+		Survival survival = trial.assessment().survival();
+		return List.of(plan.synchronous().on(), plan.synchronous().strict(), plan.shape().addOns().backedUp(),
+				plan.watchdog() != Watchdog.NONE, survival.fatalHosts().isEmpty(),
+				plan.advice().answers().is("host-failures", "two") && survival.fatalPairs().isEmpty());
+	}
+
+	@Test
+	void remediesNeverLeadInACircle() {
+		Random random = new Random(1);
+		cases().limit(CASES / 8).forEach((start) -> {
+			List<Map<String, String>> seen = new ArrayList<>();
+			List<Map<String, String>> offers = List.of(start);
+			while (!offers.isEmpty()) {
+				Recommendation advice = ADVISOR.consult(offers.get(random.nextInt(offers.size())), Map.of());
+				seen.add(advice.given());
+				offers = remedies(advice).map((change) -> advice.advice().answers().with(change).given()).toList();
+				assertThat(offers).as("after %s", seen).noneMatch(seen::contains);
+			}
+		});
+	}
+
+	private static Stream<Map<String, String>> remedies(Recommendation advice) {
+		Explanation explanation = advice.explanation();
+		return Stream.concat(
+				advice.requirements().stream().flatMap((one) -> explanation.remedy(one).stream()).map(Remedy::answers),
+				advice.warnings()
+					.stream()
+					.filter((one) -> !one.effect().fix().isEmpty() && explanation.tradeOff(one).isPresent())
+					.map((one) -> one.effect().fix()))
+			.filter((change) -> !change.isEmpty());
+	}
+
+	private void steps(Map<String, String> asked, String question, BiPredicate<Trial, Trial> isWrong) {
+		List<Trial> trials = each(asked, question).flatMap((one) -> trial(one).stream()).toList();
+		IntStream.range(1, trials.size())
+			.filter((next) -> isWrong.test(trials.get(next - 1), trials.get(next)))
+			.forEach((next) -> this.wrong.add(trials.get(next - 1).missed() + " became " + trials.get(next).missed()
+					+ " for " + trials.get(next).sketch().advice().answers().given()));
+	}
+
+	private static Stream<Map<String, String>> cases() {
+		Random random = new Random(20261228);
+		return Stream.generate(() -> SeededAnswers.next(random)).limit(CASES);
+	}
+
+	private static Stream<Map<String, String>> each(Map<String, String> answers, String question) {
+		return ADVISOR.questionnaire().question(question).options().stream().map((option) -> {
+			Map<String, String> changed = new TreeMap<>(answers);
+			changed.put(question, option.id());
+			return changed;
+		});
+	}
+
+	private static Optional<Trial> trial(Map<String, String> answers) {
+		RuleBook book = ADVISOR.ruleBook();
+		return Planner.trial(book, Planner.read(book, Answers.of(book.questionnaire(), answers), Map.of()));
+	}
+
+}

@@ -1,0 +1,125 @@
+package dev.pghaadvisor.report;
+
+import java.util.Map;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.component.Components;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The cluster that a DBA would build for some answers, and how the report presents it.
+ */
+class RecommendedClusterTests {
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			hosts=two | full-2w | 3 | replication=sync&watchdog=softdog
+			hosts=two&network=aws | simple-2w | 3 | backups=witness
+			hosts=two&platform=rhel-9&monitoring=none | full-2w | 3 | backups=witness
+			hosts=two&rto=hour&backups=own | simple-1 | 2 | watchdog=none
+			criticality=internal&sites=two&hosts=three | simple-1 | 3 | hosts=two
+			criticality=mission-critical&platform=debian-12 | full-5 | 6 | replication=sync
+			criticality=mission-critical&sites=two-and-witness | full-4w | 6 | replication=strict
+			criticality=internal&availability=99.99&team=dba-on-call | full-3 | 4 | replication=by-need
+			criticality=internal&host-failures=two | simple-3db_etcd-2etcd | 5 | backups=witness
+			write-load=heavy | full-3db_haproxy-3etcd | 7 | replication=strict
+			without-standby=continue | full-3 | 4 | replication=sync
+			read-scaling=now&work=mixed | full-3 | 4 | read-age=reports
+			read-scaling=now&reporting=replica | full-3 | 4 | read-fallback=leader
+			network=other-cloud&load-balancer=none | simple-3 | 4 | replication=strict
+			""")
+	void meetsEveryNeedAndIsRebuiltFromItsRecord(String query, String size, int machines, String settings) {
+		Recommendation advice = consult(query, Map.of());
+		ReportView view = view(advice);
+		assertThat(advice.plan().shape().size()).isEqualTo(size);
+		assertThat(advice.advice().answers().options()).containsAllEntriesOf(Recommendations.answers(settings));
+		assertThat(view.machines()).hasSize(machines);
+		assertThat(view.decision().unmet()).isEmpty();
+		assertThat(view.headline().contains("no automatic failover")).isEqualTo(advice.plan().shape().single());
+		assertThat(Components.fingerprint(Recommendations.ADVISOR.consult(advice.settled(), advice.inventory()).plan()))
+			.isEqualTo(Components.fingerprint(advice.plan()));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "hosts=two, simple-1, backups=host", "hosts=five, full-2w, replication=by-need&watchdog=none",
+			"hosts=two, full-3, replication=quorum&watchdog=none",
+			"sites=two-and-witness, full-4w, replication=by-need&backups=host",
+			"read-scaling=now&work=mixed, full-3, read-age=seconds" })
+	void aRunningClusterKeepsItsSettings(String query, String size, String settings) {
+		assertThat(consult(query, Map.of("size", size)).advice().answers().options())
+			.containsAllEntriesOf(Recommendations.answers(settings));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "hosts=two&backups=own, Add a witness", "hosts=two&sites=two, Put a witness in a third site",
+			"availability=99.99, Put a DBA on call", "hosts=two&rpo=zero, Use three hosts",
+			"read-scaling=now&read-age=minutes, Allow reports with short lock waits" })
+	void aRemedyIsOneActionThatMeetsEverything(String query, String label) {
+		ReportView.Fix fix = view(consult(query, Map.of())).decision().unmet().get(0).fix();
+		assertThat(fix.words()).isEqualTo(label);
+		assertThat(consult(fix.query(), Map.of()).missed()).isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "criticality=internal&hosts=two-and-witness", "hosts=two-and-witness&rpo=zero" })
+	void aWitnessLayoutsFixForDataLossMissesNothing(String query) {
+		assertThat(consult(view(consult(query, Map.of())).brief().mainRisk().get(0).fix().query(), Map.of()).missed())
+			.isZero();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "hosts=one, one-server-has-the-only-copy", "routing=pooling, commits-wait-without-a-replica",
+			"hosts=two, one-replica-only" })
+	void theMainRiskIsAboutThisCluster(String query, String rule) {
+		assertThat(view(consult(query, Map.of())).brief().mainRisk()).extracting(ReportView.Notice::rule)
+			.containsExactly(rule);
+	}
+
+	@Test
+	void aFourthDatabaseHostHasAReasonAndAnAlternative() {
+		Decision decision = view(consult("host-failures=two&hosts=five", Map.of())).decision();
+		assertThat(decision.sizing().toString()).contains("The fourth database host", "five members");
+		assertThat(consult(decision.fewerHosts().fix().query(), Map.of()).plan().shape().nodes().databases())
+			.isEqualTo(3);
+	}
+
+	@Test
+	void onlyOmittedProbesOfANewClusterAreFast() {
+		assertThat(Stream
+			.of(Map.<String, Object>of(), Map.of("probeIntervalSeconds", 3),
+					Map.of("size", "simple-3", "entry", "external-lb"))
+			.map((inventory) -> consult("load-balancer=existing", inventory).plan()
+				.inventory()
+				.probes()
+				.intervalSeconds()))
+			.containsExactly(1, 3, 5);
+	}
+
+	@Test
+	void aLoadBalancerThatTheUserLacksIsOrdered() {
+		assertThat(view(consult("network=other-cloud&load-balancer=none", Map.of())).decision().order().toString())
+			.contains("1 × Load balancer");
+	}
+
+	@Test
+	void theTimeToRepairAServerFollowsTheSize() {
+		// 9000 GB take 20 hours at 1 Gbit/s, plus the restart.
+		assertThat(view(consult("", Map.of("databaseSizeGb", 9000))).decision().gains().toString()).contains("21 h");
+	}
+
+	private static Recommendation consult(String query, Map<String, ?> inventory) {
+		return Recommendations.ADVISOR.consult(Recommendations.answers("derive=all&" + query), inventory);
+	}
+
+	private static ReportView view(Recommendation advice) {
+		return new ReportWriter(Recommendations.ADVISOR).view(advice);
+	}
+
+}

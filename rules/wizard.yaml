@@ -8,15 +8,16 @@
 - question: write-load
   label: Write load
   derive: { from: workload, note: from the database's size, options: { small: low } }
-- { question: work, label: Queries }
+- { question: work, place: hosts, label: Queries }
 - question: connections
+  place: hosts
   label: Connections
   derive:
     from: workload
     note: from the database's size
     options: { small: under-100 }
     cases: [{ when: { routing: [pooling] }, then: 100-500 }]
-- { question: extensions, label: Preloaded extensions }
+- { question: extensions, place: hosts, label: Preloaded extensions }
 
 - question: availability
   place: first
@@ -60,7 +61,8 @@
     cases: [{ when: { criticality: [lab, internal] }, then: hour }]
 
 - { question: read-scaling, place: first }
-- { question: routing, label: Pooling }
+- { question: drivers, place: first, label: Connection strings }
+- { question: routing, place: first, label: Pooling }
 - question: pooler
   label: PgBouncer
   when: { routing: [pooling, advanced] }
@@ -73,7 +75,6 @@
   label: Read fallback
   when: { read-scaling: [planned, now] }
   derive: { from: hosts, note: from your number of hosts, options: { two-and-witness: leader } }
-- { question: drivers, label: Connection strings }
 - { question: reporting, label: Reporting replica, when: { hosts: [three, five, eight-or-more] } }
 
 - { question: sites, place: first, label: Sites }
@@ -81,7 +82,7 @@
 - question: failover-errors
   place: first
   derive: { from: criticality, on-request: true, note: from what an outage costs, options: { lab: tolerated, internal: tolerated } }
-- { question: host-failures, label: Simultaneous failures, when: { hosts: [five, eight-or-more] } }
+- { question: host-failures, place: first, label: Simultaneous failures }
 - { question: failure-domains, label: Hardware }
 - question: watchdog
   label: Watchdog
@@ -101,13 +102,13 @@
       - { when: { criticality: [internal, business, revenue, mission-critical], network: [aws] }, then: s3 }
       - { when: { criticality: [internal, business, revenue, mission-critical], hosts: [two-and-witness], sites: [one, three], etcd: [none] }, then: witness }
 - { question: network, place: first }
-- { question: load-balancer, place: follow-up, when: { network: [same-l2, routed, other-cloud, openstack], drivers: [single-host, unknown] }, label: Existing load balancer }
+- { question: load-balancer, place: first, label: Existing load balancer }
 - { question: platform, place: first }
 - { question: team, place: first }
 - question: monitoring
   label: Monitoring
   derive: { from: criticality, note: from what an outage costs, options: { business: prometheus, revenue: prometheus, mission-critical: prometheus } }
-- { question: etcd, label: Existing etcd }
+- { question: etcd, label: Existing etcd, open: { hosts: [two] } }
 - { question: postgresql, label: PostgreSQL version }
 - { question: packages, label: Packages }
 

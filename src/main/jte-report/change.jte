@@ -1,7 +1,7 @@
 @import dev.pghaadvisor.report.ClusterChange
 @param ClusterChange change
 ${change.headline().english()}
-@template.change_values(title = "Your input", values = change.inputs())
+@template.change_values(title = "Your input", values = change.otherInputs())
 @template.change_list(title = "The playbooks can't do this", sentences = change.refusals())
 @template.change_values(title = "Settings", values = change.settings())
 @template.change_list(title = "On the hosts", sentences = change.actions())

@@ -5,7 +5,7 @@
 **These files don't meet all your requirements.** `report.html` says what to change.
 
 @for(var one : unmet)
-- `${one.question()}`: ${one.reason().english()}
+- `${one.question()}`: ${one.reason().english()}${one.question().equals("availability") ? " This is with our default assumptions." : ""}
 @endfor
 ${"\n"}
 @endif

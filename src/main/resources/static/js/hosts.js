@@ -1,12 +1,9 @@
-// This optional script updates the rows and the drawing without a page load. It also
+// This optional script updates the rows and the preview without a page load. It also
 // remembers the hosts in this tab while the user changes answers. The start page clears them.
 (() => {
   const KEY = 'hosts';
   const ROW = /^(hosts|standby)(\[|Suggested|Later)/;
   const form = document.querySelector('form.inventory');
-  if (!form.elements.hostRows) {
-    return;
-  }
   const data = () => new URLSearchParams(new FormData(form));
   const texts = () => [...form.querySelectorAll('input[type=text], textarea')];
   const post = async (path, body) => {
@@ -22,9 +19,15 @@
   const draw = () => {
     const turn = ++drawn;
     clearTimeout(pause);
-    pause = setTimeout(() => post('/hosts/drawing', data()).then(
-      (page) => turn === drawn && form.querySelector('#sketch').replaceChildren(...page.body.children),
-      () => {}), 400);
+    pause = setTimeout(() => post('/hosts/drawing', data()).then((page) => {
+      if (turn === drawn) {
+        const open = form.querySelector('#outcome [open]')?.id;
+        const focused = document.activeElement.closest('#outcome details')?.id;
+        form.querySelector('#outcome').replaceWith(page.querySelector('#outcome'));
+        document.getElementById(open)?.setAttribute('open', '');
+        document.getElementById(focused)?.firstElementChild.focus();
+      }
+    }, () => {}), 400);
   };
 
   // One update runs at a time, and keeps what the user types meanwhile.
@@ -35,7 +38,7 @@
       const sent = new Map([...form.querySelectorAll(':is(input, select, textarea)[id]')].map((field) => [field, field[state(field)]]));
       const body = data();
       prepare(body);
-      const page = await post('/advice', body);
+      const page = await post('/advice/hosts', body);
       const fresh = page.querySelector('form.inventory:has(#sketch)').childNodes;
       const { id, selectionStart, selectionEnd } = document.activeElement;
       const open = [...form.querySelectorAll('details[id][open]')];
@@ -61,7 +64,7 @@
 
   form.addEventListener('input', ({ target, inputType }) => {
     const pasted = inputType === 'insertFromPaste' && ['hostList', 'standbyHosts'].includes(target.id);
-    (pasted || target.id === 'about-second-site' ? refresh : draw)();
+    (pasted || target.matches('select') ? refresh : draw)();
   });
   // Typed lines fill the rows before the user edits those, because they would replace the edits later.
   form.addEventListener('focusin', ({ target, relatedTarget }) => {
@@ -72,6 +75,11 @@
   let offline = false;
   form.addEventListener('submit', (event) => {
     const button = event.submitter;
+    // A download leaves the page as it is, so the errors of the last attempt would stay.
+    if (button?.name === 'files') {
+      document.querySelectorAll('[role=alert], .field .error').forEach((error) => error.remove());
+      form.querySelectorAll('[aria-invalid]').forEach((field) => field.removeAttribute('aria-invalid'));
+    }
     if (offline || !['showHosts', 'editHosts'].includes(button?.name)) {
       return;
     }
@@ -89,28 +97,18 @@
     });
   });
 
-  // On a page with examples, only changed values are the user's own.
+  // Every value is the user's own, because suggestions are placeholders.
   const examples = form.hasAttribute('data-examples');
-  const defaults = new Map(examples ? texts().map((field) => [field.name, field.defaultValue]) : []);
   const layout = (entries) => [...entries].filter(([name]) => /roles$|Later$/.test(name)).join();
-  const own = () => texts().filter((field) => field.value !== (defaults.get(field.name) ?? ''));
+  const own = () => texts().filter((field) => field.value);
 
-  // The form is folded on a page with examples, so the page lists what it holds.
   const entered = document.querySelector('#entered');
-  const list = () => {
-    if (entered) {
-      const values = own().map((field) => field.value.trim()).filter(Boolean);
-      entered.querySelector('b').textContent = [...new Set(values)].join(', ');
-      entered.hidden = values.length === 0;
-    }
-  };
-  addEventListener('hashchange', list);
-  addEventListener('pageshow', list);
   let cleared = false;
   entered?.querySelector('button').addEventListener('click', () => {
     cleared = true;
     form.reset();
-    location.replace(location.pathname + location.search);
+    history.replaceState(null, '');
+    location.reload();
   });
 
   try {
@@ -118,18 +116,22 @@
     for (const field of texts()) {
       field.value = kept.get(field.name) ?? field.value;
       if (field.value !== field.defaultValue) {
-        field.closest('details:not(.make)')?.setAttribute('open', '');
+        field.closest('details')?.setAttribute('open', '');
+        entered?.removeAttribute('hidden');
         draw();
       }
     }
     // Remembered hosts stay as private as the user made them.
     if (kept.get('addresses') === 'example') {
       form.elements.addresses.value = 'example';
-      form.querySelector('#optional').open = true;
+      form.querySelector('#sharing').open = true;
     }
     // A selection is an answer, so it only returns on the page where it was made.
     const selections = new URLSearchParams((examples && history.state?.selections) || '');
     form.querySelectorAll('select').forEach((select) => { select.value = selections.get(select.name) ?? select.value; });
+    if (selections.size > 0) {
+      refresh();
+    }
     form.addEventListener('change', ({ target }) => {
       if (target.matches('select')) {
         selections.set(target.name, target.value);
@@ -140,7 +142,7 @@
       update((body) => {
         [...body.keys()].filter((name) => ROW.test(name)).forEach((name) => body.delete(name));
         kept.forEach((value, name) => (ROW.test(name) ? body.append(name, value) : body.set(name, value)));
-      }).then(list, () => {});
+      }).catch(() => {});
     }
     addEventListener('pagehide', () => {
       const names = cleared ? [] : ['addresses', ...own().map((field) => field.name)];

@@ -24,6 +24,19 @@
   on('sendError', () => say('network'));
   on('timeout', () => say('network'));
 
+  // A typed size selects its range, and choosing a range clears the size.
+  on('afterSettle', () => {
+    const range = document.getElementById(`workload-${document.querySelector('[data-range]')?.dataset.range}`);
+    if (range && document.querySelector('#databaseSizeGb').value) {
+      range.checked = true;
+    }
+  });
+  document.addEventListener('change', ({ target }) => {
+    if (target.name === 'workload') {
+      document.querySelector('#databaseSizeGb').value = '';
+    }
+  });
+
   // Keep the links in sync with the current answers.
   const carry = () => {
     const answers = new URLSearchParams(new FormData(document.querySelector('#questions')));

@@ -176,7 +176,7 @@ public final class Advisor {
 		SmallZip.refusal(plan).ifPresent((reason) -> {
 			throw new SmallZip.RefusedException(reason);
 		});
-		Evaluation small = Evaluation.of(this.ruleBook, Assessment.of(SmallZip.plan(plan)),
+		Evaluation small = Evaluation.of(this.ruleBook, recommendation.assess(SmallZip.plan(plan)),
 				recommendation.evaluation().notices());
 		return new Recommendation(small,
 				new Explanation(this.ruleBook, this.measurements, small, recommendation.evaluation(), this.effort));
@@ -189,7 +189,7 @@ public final class Advisor {
 			return recommendation;
 		}
 		return explain(Evaluation.of(this.ruleBook,
-				Assessment.of(Components.plan(plan.advice(), plan.shape(),
+				recommendation.assess(Components.plan(plan.advice(), plan.shape(),
 						plan.inventory().withExampleAddresses(plan.shape()))),
 				recommendation.evaluation().notices().stream().map(LayoutNotices::anonymous).toList()));
 	}

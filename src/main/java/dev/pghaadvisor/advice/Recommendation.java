@@ -2,6 +2,7 @@ package dev.pghaadvisor.advice;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 import dev.pghaadvisor.advice.layout.LayoutNotices;
@@ -48,7 +49,10 @@ public record Recommendation(Evaluation evaluation, Explanation explanation) {
 		return new Recommendation(this.evaluation, this.explanation.withoutAlternatives());
 	}
 
-	public boolean hasBundle() {
+	/** Assesses a variant of the cluster with the same typed assumptions. */
+Assessment assess(ClusterPlan variant) { return Assessment.of(variant).assuming(Objects.requireNonNull(assessment()).typed()); }
+
+public boolean hasBundle() {
 		return plan() != null;
 	}
 

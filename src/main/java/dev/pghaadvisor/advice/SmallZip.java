@@ -52,7 +52,7 @@ public record SmallZip(boolean offered, List<Message> gaps, Message refusal) {
 	}
 
 	private static List<Message> gaps(Recommendation recommendation, ClusterPlan full) {
-		return Requirements.of(plan(full))
+		return Requirements.of(recommendation.assess(plan(full)))
 			.stream()
 			.filter((one) -> isGap(one, recommendation.requirements())
 					|| one.question().equals("sites") && OtherSite.of(full).isPresent())

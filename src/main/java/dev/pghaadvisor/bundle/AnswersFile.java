@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
 
@@ -23,7 +24,8 @@ public final class AnswersFile {
 		Map<String, Object> map = new LinkedHashMap<>();
 		map.put("answers", answers);
 		map.put("inventory", plan.record());
-		map.put("rulesVersion", plan.advice().rulesVersion());
+		if (plan.shape().platform().smallZip()) { map.put("files", BundleKind.CONFIGS.id()); }
+map.put("rulesVersion", plan.advice().rulesVersion());
 		DumperOptions options = new DumperOptions();
 		options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
 		options.setLineBreak(DumperOptions.LineBreak.UNIX);

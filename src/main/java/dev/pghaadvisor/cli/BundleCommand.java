@@ -52,7 +52,7 @@ final class BundleCommand implements Runnable {
 	private @Nullable Path output;
 
 	@Option(names = "--files", paramLabel = "full|configs", description = {
-			"configs leaves out the playbooks and programs.", "The default is full, or what the output folder has." })
+			"configs leaves out the playbooks and programs.", "The default is what the output folder or the answers.yaml has." })
 	private @Nullable BundleKind files;
 
 	@Override
@@ -74,8 +74,8 @@ final class BundleCommand implements Runnable {
 		CommandLine command = Objects.requireNonNull(this.spec).commandLine();
 		Advisor advisor = this.rules.advisor();
 		RunningFolder folder = (place != null && !this.notInstalled) ? RunningFolder.read(place, advisor) : null;
-		Advised advised = input.advise(advisor, (folder != null) ? folder.installed().plan() : null)
-			.withFiles(advisor, kind(place, folder));
+		Advised asked = input.advise(advisor, (folder != null) ? folder.installed().plan() : null);
+Advised advised = asked.withFiles(advisor, kind(place, folder, asked.files()));
 		ClusterPlan plan = Input.plan(advised);
 		ClusterChange change = (folder != null) ? Changes.between(advisor, folder.installed(), plan, true) : null;
 		if (change != null && !change.refusals().isEmpty()) {
@@ -115,8 +115,8 @@ final class BundleCommand implements Runnable {
 	/**
 	 * A folder keeps its kind. Neither kind can take over the other's running cluster.
 	 */
-	private BundleKind kind(@Nullable Path place, @Nullable RunningFolder folder) throws IOException {
-		BundleKind there = (place != null) ? BundleOutput.kindIn(place) : BundleKind.FULL;
+	private BundleKind kind(@Nullable Path place, @Nullable RunningFolder folder, BundleKind recorded) throws IOException {
+		BundleKind there = (place != null && Files.exists(place.resolve("SHA256SUMS"))) ? BundleOutput.kindIn(place) : recorded;
 		if (this.files != null && this.files != there && folder != null
 				&& !folder.installed().plan().shape().platform().enterpriseLinux()) {
 			throw Refusal.notWritten(

@@ -5,10 +5,12 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.report.ClusterChange;
 import dev.pghaadvisor.report.change.Changes;
 import dev.pghaadvisor.report.change.Installed;
+import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.Printable;
 import org.jspecify.annotations.Nullable;
@@ -44,9 +46,12 @@ final class DiffCommand implements Callable<Integer> {
 	@Override
 	public Integer call() {
 		Advisor advisor = this.rules.advisor();
-		ClusterPlan running = Input.plan(new Input(this.old).advise(advisor));
-		ClusterChange change = Changes.between(advisor, Installed.of(running),
-				Input.plan(new Input(this.wanted).advise(advisor, running)), false);
+		Advised before = new Input(this.old).advise(advisor);
+ClusterChange change;
+try {
+ClusterPlan running = Input.plan(before.withFiles(advisor, before.files()));
+change = Changes.between(advisor, Installed.of(running), Input.plan(new Input(this.wanted).advise(advisor, running).withFiles(advisor, before.files())), false); }
+catch (SmallZip.RefusedException ex) { throw Refusal.notWritten(String.valueOf(ex.getMessage())); }
 		Objects.requireNonNull(this.spec)
 			.commandLine()
 			.getOut()

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.text.Message;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What new files will do to a running cluster.
@@ -20,22 +21,34 @@ import dev.pghaadvisor.text.Message;
  * @param warnings the warnings that only the new plan has
  * @param refusals what the playbooks can't do. If there is any, there are no commands
  * @param byHand what to do besides the commands
+ * @param diff the changed lines, for a cluster without playbooks (since schema 13)
  */
 public record ClusterChange(Message headline, List<ChangedValue> inputs, List<ChangedValue> settings, String postgresql,
 		int switchovers, List<Message> actions, List<Message> clients, List<Message> verdicts, List<Message> warnings,
-		List<Message> refusals, List<Message> byHand, List<String> commands) {
+		List<Message> refusals, List<Message> byHand, List<String> commands, String diff) {
 
-	public ClusterChange {
+	public ClusterChange { diff = ReportView.orEmpty(diff);
 		if (!refusals.isEmpty() && !commands.isEmpty()) {
 			throw new IllegalArgumentException("An impossible change has no commands");
 		}
 	}
 
-	/** A value that differs. A missing one is "-". */
-	public record ChangedValue(String name, String then, String now, Message effect) {
+	/**
+ * An input as the form names it (since schema 13).
+ *
+ * @param label empty for a PostgreSQL setting, which the list of settings shows
+ * @param options the labels of the old and the new answer, or none for a typed value
+ */
+public record FormWords(String label, List<String> options) { }
+
+/** The inputs that the list of settings doesn't repeat. */
+public List<ChangedValue> otherInputs() { return this.inputs.stream().filter((one) -> one.words == null || !one.words.label().isEmpty()).toList(); }
+
+/** A value that differs. A missing one is "-". */
+	public record ChangedValue(String name, String then, String now, Message effect, @Nullable FormWords words) {
 
 		/** The form's label for an inventory field, or else an empty string. */
-		public String label() {
+		public String label() { if (this.words != null) { return this.words.label(); }
 			String[] path = this.name.split(" ");
 			return ((path.length == 3) ? InventoryFields.ofHost() : InventoryFields.ofCluster()).stream()
 				.filter((field) -> field.id().equals(path[path.length - 1]))
@@ -58,7 +71,7 @@ public record ClusterChange(Message headline, List<ChangedValue> inputs, List<Ch
 
 	/** The change as plain text. */
 	public String text() {
-		return Markdown.render("change", this);
+		return Markdown.render("change", this) + (this.diff.isEmpty() ? "" : "\nChanged lines:\n\n" + this.diff + "\n");
 	}
 
 	List<Message> steps() {

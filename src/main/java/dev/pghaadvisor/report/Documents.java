@@ -39,7 +39,7 @@ final class Documents {
 		templates.setCharacterEncoding(StandardCharsets.UTF_8.name());
 		this.pages.setTemplateResolver(templates);
 		this.pages.setTemplateEngineMessageSource(Messages.SOURCE);
-		new TextConversion((value, locale) -> value.toString()).addTo(this.pages);
+		new TextConversion((value, context) -> value.toString()).addTo(this.pages);
 		try (InputStream file = new ClassPathResource("static/css/report.css").getInputStream()) {
 			this.css = new String(file.readAllBytes(), StandardCharsets.UTF_8);
 		}

@@ -126,7 +126,7 @@ final class LiveReport implements Report {
 				availability(), facts().steps().stream().map(Message::english).toList(), this.recommendation.missing(),
 				(this.plan != null) ? Topology.svg(this.plan) : "", rulesVersion(), generatorVersion(), alternatives(),
 				comparison(), facts(), decision(), this.change,
-				comparison().isEmpty() ? null : Replay.of(Replay.nearest(machines())));
+				replay());
 	}
 
 	@Override
@@ -283,5 +283,9 @@ final class LiveReport implements Report {
 	public boolean single() {
 		return this.plan != null && this.plan.shape().single();
 	}
+
+/** The recordings have a virtual IP, so they say little about other entry points. */
+@Override
+public @Nullable Replay replay() { return (facts().vip().isEmpty() || comparison().isEmpty()) ? null : Replay.of(Replay.nearest(machines())); }
 
 }

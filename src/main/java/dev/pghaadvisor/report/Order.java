@@ -45,7 +45,7 @@ public record Order(long count, Message kind, Message size) {
 	static List<Message> sizing(ClusterPlan plan) {
 		boolean stated = plan.inventory().find(InventoryFields.DATABASE_SIZE_GB).isPresent();
 		return List.of(Message.of("order.in-total", total(plan, plan.shape().nodes())),
-				Message.of(stated ? "order.stated-size" : "order.assumed-size", plan.databaseGb(),
+				Message.of(stated ? "order.stated-size" : "order.size-assumed", plan.databaseGb(),
 						plan.advice().answers().get(WriteLoad.CHOICE).peak()));
 	}
 

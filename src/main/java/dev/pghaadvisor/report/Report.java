@@ -87,6 +87,8 @@ public interface Report {
 
 	@Nullable ClusterChange clusterChange();
 
+@Nullable Replay replay();
+
 	/** Returns whether the cluster has one member, so that nothing fails over. */
 	boolean single();
 

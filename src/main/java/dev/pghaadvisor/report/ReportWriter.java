@@ -86,8 +86,9 @@ public final class ReportWriter {
 		this.turns.acquireUninterruptibly();
 		try {
 			ReportView view = view(recommendation, CoverPage.EMPTY, change);
-			return Components.bundle(plan, plan.shape().platform().smallZip()
-					? Map.of("report.html", this.documents.html(view, false)) : documents(view));
+			Map<String, byte[]> pages = new LinkedHashMap<>(plan.shape().platform().smallZip() ? Map.of("report.html", this.documents.html(view, false)) : documents(view));
+if (change != null) { pages.put("CHANGE.txt", change.text().getBytes(StandardCharsets.UTF_8)); }
+return Components.bundle(plan, pages);
 		}
 		finally {
 			this.turns.release();
@@ -108,9 +109,6 @@ public final class ReportWriter {
 		pages.put("report.md", this.documents.markdown(view));
 		pages.put("report-details.md", this.documents.details(view));
 		pages.put("adr.md", this.documents.decision(view));
-		if (view.clusterChange() != null) {
-			pages.put("CHANGE.txt", view.clusterChange().text().getBytes(StandardCharsets.UTF_8));
-		}
 		return pages;
 	}
 

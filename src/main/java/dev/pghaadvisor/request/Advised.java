@@ -23,8 +23,9 @@ import dev.pghaadvisor.rules.Finding;
  *
  * @param recommendation the complete result
  * @param notices important defaults that were applied, one sentence each
+ * @param files the kind of zip that the request records
  */
-public record Advised(Recommendation recommendation, List<String> notices) {
+public record Advised(Recommendation recommendation, List<String> notices, BundleKind files) {
 
 	private static final List<Need> NEEDS = List.of(new Need("backupHostAddress", "backups", "host"),
 			new Need("s3Bucket", "backups", "s3"), new Need("monitoringCidrs", "monitoring", "prometheus"),
@@ -71,7 +72,7 @@ public record Advised(Recommendation recommendation, List<String> notices) {
 				notices.add("design is ignored, unless it is simple, full or recommended.");
 			}
 		}
-		return new Advised(recommendation, notices);
+		return new Advised(recommendation, notices, request.files());
 	}
 
 	/**
@@ -85,7 +86,7 @@ public record Advised(Recommendation recommendation, List<String> notices) {
 		}
 		List<String> all = new ArrayList<>(this.notices);
 		SmallZip.of(this.recommendation).gaps().forEach((gap) -> all.add(gap.english()));
-		return new Advised(advisor.withFiles(this.recommendation, files), all);
+		return new Advised(advisor.withFiles(this.recommendation, files), all, files);
 	}
 
 	/**

@@ -2,11 +2,15 @@ package dev.pghaadvisor.request;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.text.Messages;
 import dev.pghaadvisor.yaml.FileText;
 import dev.pghaadvisor.yaml.YamlReader;
 import tools.jackson.databind.JsonNode;
@@ -27,6 +31,8 @@ public final class AnswersYaml {
 
 	private final JsonNode root;
 
+private BundleKind files = BundleKind.FULL;
+
 	private AnswersYaml(String name, byte[] bytes) {
 		this.root = this.yaml.read(name, FileText.of(bytes));
 	}
@@ -46,7 +52,7 @@ public final class AnswersYaml {
 
 	public ClusterRequest request() {
 		return new ClusterRequest(this.answers, this.inventory,
-				this.root.path("rulesVersion").asStringOpt().orElse(null));
+				this.root.path("rulesVersion").asStringOpt().orElse(null), this.files);
 	}
 
 	/**
@@ -73,7 +79,8 @@ public final class AnswersYaml {
 			switch (name) {
 				case "answers" -> fields(part).forEach((id, option) -> this.answers.put(id, text(option)));
 				case "inventory" -> fields(part).forEach(this::readField);
-				case "rulesVersion" -> text(part);
+				case "files" -> Named.find(BundleKind.class, text(part).strip().toLowerCase(Locale.ROOT)).ifPresentOrElse((kind) -> this.files = kind, () -> this.yaml.problem(part, Messages.text("change.unknown-files")));
+case "rulesVersion" -> text(part);
 				default -> this.yaml.problem(part,
 						"Unknown key '" + Printable.of(name) + "': use answers, inventory and rulesVersion");
 			}

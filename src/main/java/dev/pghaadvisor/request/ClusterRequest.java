@@ -7,6 +7,7 @@ import java.util.Map;
 
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
 import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.rules.RuleBook;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * numbers
  * @param rulesVersion the rules version from a bundle's answers.yaml, or null for other
  * requests
+ * @param files the kind of zip that the answers.yaml came in
  */
 public record ClusterRequest(Map<String, String> answers, Map<String, Object> inventory,
-		@Nullable String rulesVersion) {
+		@Nullable String rulesVersion, BundleKind files) {
 
 	/**
 	 * The largest request, which is far larger than any valid one but still safe to
@@ -33,8 +35,10 @@ public record ClusterRequest(Map<String, String> answers, Map<String, Object> in
 		inventory = Collections.unmodifiableMap(new LinkedHashMap<>(inventory));
 	}
 
-	/**
-	 * Adds what an earlier release's answers.yaml left out, so that its cluster stays the
+	public ClusterRequest(Map<String, String> answers, Map<String, Object> inventory, @Nullable String rulesVersion) { this(answers, inventory, rulesVersion, BundleKind.FULL); }
+
+/**
+ * Adds what an earlier release's answers.yaml left out, so that its cluster stays the
 	 * same.
 	 */
 	public Upgraded upgrade(RuleBook book) {

@@ -50,7 +50,10 @@ class ReportRow implements Persistable<String> {
 	@Column(length = MAX_CHARACTERS)
 	private @Nullable String smallZip;
 
-	@Transient
+	@Column(length = MAX_CHARACTERS)
+private @Nullable String entered;
+
+@Transient
 	private boolean stored;
 
 	/** Required by JPA. */
@@ -124,7 +127,11 @@ class ReportRow implements Persistable<String> {
 		return this.smallZip;
 	}
 
-	void addSmallZip(String json, @Nullable String sha256) {
+	@Nullable String entered() { return this.entered; }
+
+void addEntered(String json) { this.entered = json; }
+
+void addSmallZip(String json, @Nullable String sha256) {
 		this.smallZip = json;
 		this.configsSha256 = sha256;
 	}

@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -59,7 +60,7 @@ public class Reports {
 
 	/** Stores a recommendation with its files and an empty cover page. */
 	public Created create(Recommendation recommendation, boolean withAddresses) {
-		return create(recommendation, withAddresses, CoverPage.EMPTY);
+		return create(recommendation, withAddresses, CoverPage.EMPTY, Map.of());
 	}
 
 	/**
@@ -68,27 +69,27 @@ public class Reports {
 	 * @param withAddresses whether to keep the real names and addresses instead of
 	 * replacing them with examples
 	 * @param cover the cover page
+ * @param entered the form fields to start from later
 	 * @return the tokens, once everything is on disk
 	 * @throws StoreFullException if the store is full
 	 */
-	public Created create(Recommendation recommendation, boolean withAddresses, CoverPage cover) {
-		return create(recommendation, withAddresses, cover, null);
+	public Created create(Recommendation recommendation, boolean withAddresses, CoverPage cover, Map<String, String> entered) {
+		return create(recommendation, withAddresses, cover, entered, null);
 	}
 
 	/** Stores a change request with the new files. */
 	public Created create(Recommendation recommendation, ClusterChange change) {
-		return create(recommendation, true, CoverPage.EMPTY, change);
+		return create(recommendation, true, CoverPage.EMPTY, Map.of(), change);
 	}
 
-	private Created create(Recommendation recommendation, boolean withAddresses, CoverPage cover,
-			@Nullable ClusterChange change) {
+	private Created create(Recommendation recommendation, boolean withAddresses, CoverPage cover, Map<String, String> entered, @Nullable ClusterChange change) {
 		Capacity capacity = this.capacity;
 		if (capacity == null) {
-			return store(recommendation, withAddresses, cover, change);
+			return store(recommendation, withAddresses, cover, entered, change);
 		}
 		capacity.take();
 		try {
-			return store(recommendation, withAddresses, cover, change);
+			return store(recommendation, withAddresses, cover, entered, change);
 		}
 		catch (RuntimeException ex) {
 			capacity.release();
@@ -96,14 +97,13 @@ public class Reports {
 		}
 	}
 
-	private Created store(Recommendation recommendation, boolean withAddresses, CoverPage cover,
-			@Nullable ClusterChange change) {
+	private Created store(Recommendation recommendation, boolean withAddresses, CoverPage cover, Map<String, String> entered, @Nullable ClusterChange change) {
 		Recommendation shared = withAddresses ? recommendation
 				: this.writer.advisor().withExampleAddresses(recommendation);
 		ReportView view = this.writer.view(shared, cover, change);
 		Map<String, ?> inventory = shared.inventory();
 		Artifact artifact = shared.hasBundle() ? artifact(shared, change) : null;
-		// A change is applied with the playbooks of the running cluster.
+		// A running cluster keeps its kind of files.
 		SmallZip smallZip = (change != null) ? SmallZip.NONE : SmallZip.of(shared);
 		ClusterPlan plan = shared.plan();
 		Artifact configs = (plan != null && !plan.shape().platform().installed()) ? artifact : smallZip.offered()
@@ -113,7 +113,8 @@ public class Reports {
 				view, JSON.writeValueAsString(shared.settled()),
 				(inventory != null) ? JSON.writeValueAsString(inventory) : null, JSON.writeValueAsString(view),
 				(artifact != null) ? artifact.getId() : null);
-		row.addSmallZip(JSON.writeValueAsString(smallZip), (configs != null) ? configs.getId() : null);
+		row.addEntered(JSON.writeValueAsString(entered));
+row.addSmallZip(JSON.writeValueAsString(smallZip), (configs != null) ? configs.getId() : null);
 		store(row, Stream.concat(Stream.ofNullable(artifact), Stream.ofNullable(configs)).distinct().toList());
 		return created;
 	}
@@ -255,14 +256,15 @@ public class Reports {
 		}
 		return new Lookup.Found(new StoredReport(row.getId(), row.created(), row.rulesVersion(), row.generatorVersion(),
 				JSON.readValue(snapshot, ReportView.class),
-				JSON.readValue(answers, new TypeReference<Map<String, String>>() {
-				}), inventory(row.inventory()), row.artifactSha256(), row.configsSha256(),
-				(row.smallZip() != null) ? JSON.readValue(row.smallZip(), SmallZip.class) : SmallZip.NONE));
+				strings(answers), inventory(row.inventory()), row.artifactSha256(), row.configsSha256(),
+				(row.smallZip() != null) ? JSON.readValue(row.smallZip(), SmallZip.class) : SmallZip.NONE, strings(Objects.requireNonNullElse(row.entered(), "{}"))));
 	}
 
 	private static @Nullable Map<String, Object> inventory(@Nullable String json) {
 		return (json != null) ? JSON.readValue(json, new TypeReference<Map<String, Object>>() {
 		}) : null;
 	}
+
+private static Map<String, String> strings(String json) { return JSON.readValue(json, new TypeReference<Map<String, String>>() { }); }
 
 }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Map;
 
 import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.report.ReportView;
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +22,17 @@ import org.jspecify.annotations.Nullable;
  * there is none
  * @param configs the same for the zip with config files only
  * @param smallZip what to say about that zip before its download
+ * @param entered the form fields that the user filled in, or empty if the report doesn't know them
  */
 public record StoredReport(String token, Instant created, String rulesVersion, String generatorVersion, ReportView view,
 		Map<String, String> answers, @Nullable Map<String, Object> inventory, @Nullable String artifact,
-		@Nullable String configs, SmallZip smallZip) {
+		@Nullable String configs, SmallZip smallZip, Map<String, String> entered) {
 
 	public boolean hasFiles() {
 		return this.artifact != null;
 	}
+
+/** The kind of the main zip. */
+public BundleKind kind() { return (this.artifact != null && this.artifact.equals(this.configs)) ? BundleKind.CONFIGS : BundleKind.FULL; }
 
 }

@@ -1,6 +1,5 @@
 package dev.pghaadvisor.text;
 
-import java.util.Locale;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
@@ -16,7 +15,7 @@ import org.thymeleaf.standard.expression.IStandardConversionService;
  * Gives a template's double braces, as in <code>${{view.headline()}}</code>, the meaning
  * "in the reader's language". Single braces print a value as it is.
  */
-public record TextConversion(BiFunction<Object, Locale, String> render) implements IStandardConversionService {
+public record TextConversion(BiFunction<Object, IExpressionContext, String> render) implements IStandardConversionService {
 
 	/**
 	 * All engines share one default dialect, so each gets its own. Otherwise, the last
@@ -39,7 +38,7 @@ public record TextConversion(BiFunction<Object, Locale, String> render) implemen
 
 	@Override
 	public <T> @Nullable T convert(IExpressionContext context, @Nullable Object value, Class<T> type) {
-		return (value == null) ? null : type.cast(this.render.apply(value, context.getLocale()));
+		return (value == null) ? null : type.cast(this.render.apply(value, context));
 	}
 
 }

@@ -135,17 +135,18 @@ public abstract class BrowserTest {
 				&& !message.location().contains("/css/") && !message.location().contains("/webjars/");
 	}
 
-	/** Expands the hosts section, which is collapsed until the user clicks its link. */
+	/** Goes from the recommendation to the third step. */
 	protected static void enterHosts(Page page) {
-		if (!page.locator("form.inventory").isVisible()) {
-			page.locator(".actions a[href='#inventory']").click();
+		page.waitForLoadState();
+if (!page.locator("form.inventory").isVisible()) {
+			page.locator("#get-files").click(); page.locator("form.inventory").waitFor(); page.waitForLoadState();
 		}
 	}
 
 	/** Creates a report from the form's current values. */
 	protected static void create(Page page) {
 		enterHosts(page);
-		page.locator("#create").click();
+		unfold(page, "#sharing"); page.locator("#create").click();
 	}
 
 	/** To save screenshots, use -Dadvisor.pictures=folder. */
@@ -156,5 +157,7 @@ public abstract class BrowserTest {
 					new Page.ScreenshotOptions().setFullPage(true).setPath(Path.of(folder).resolve(name + ".png")));
 		}
 	}
+
+protected static void unfold(Page page, String details) { if (page.locator(details).getAttribute("open") == null) { page.locator(details + " > summary").click(); } }
 
 }

@@ -94,8 +94,7 @@ class PagesIT extends BrowserTest {
 		pages.put("file", at("/advice/files/hosts/pg1/etc/patroni/config.yml?beside=pg2"));
 		pages.put("readme", at("/advice/files/README.md"));
 		pages.put("troubleshooting", at("/advice/files/TROUBLESHOOTING.md"));
-		pages.put("advice-failed-leader",
-				at("/advice?availability=99.99&backups=host").andThen((page) -> page.check(".drawing input")));
+		pages.put("own-files", at("/advice/hosts").andThen((page) -> { page.fill("#sshUser", "alice"); page.click("#browse"); page.locator(".source").waitFor(); }));
 		pages.put("advice-measured", at(MEASURED));
 		pages.put("change", at("/change").andThen((page) -> {
 			page.locator("#file").setInputFiles(new FilePayload("answers.yaml", "text/yaml", "answers: {}".getBytes()));
@@ -105,7 +104,7 @@ class PagesIT extends BrowserTest {
 			page.locator("#verdict").waitFor();
 		}).andThen(PagesIT::openDetails));
 		pages.put("file-error", at("/change").andThen((page) -> {
-			page.locator("#saved").setInputFiles(new FilePayload("answers.yaml", "text/yaml", "answers: [".getBytes()));
+			page.locator("#file").setInputFiles(new FilePayload("answers.yaml", "text/yaml", "answers: [".getBytes()));
 			page.getByText("Open it in the wizard").click();
 			page.waitForLoadState();
 		}));

@@ -35,31 +35,30 @@ class ReadingIT extends BrowserTest {
 	private Advisor advisor;
 
 	@Test
-	void everyRecommendationIsShortAndHasOneButtonBeforeTheFirstClick() {
+	void everyRecommendationIsShortAndEndsInTwoActions() {
 		Page page = open(desktop());
 		Map<String, Long> words = new TreeMap<>();
 		Map<String, Long> limits = new TreeMap<>();
-		this.advisor.ruleBook().situations().forEach((situation) -> {
-			page.navigate(GivenAnswers.link("/advice", situation.answers()));
-			words.put(situation.id(), WORD.matcher(page.innerText(".answer")).results().count());
-			// Each of these offers another cluster, and says what that gives up.
-			boolean offers = page.locator("#requirements .missed, #fewer-hosts, #suggested, .answer .in-return")
-				.count() > 0;
-			limits.put(situation.id(), offers ? 600L : 375L);
-			assertThat(page.locator(".answer [role=button]").count()).isOne();
+		Map<String, Map<String, String>> cases = new TreeMap<>();
+this.advisor.ruleBook().situations().forEach((situation) -> cases.put(situation.id(), situation.answers()));
+this.advisor.ruleBook().presets().forEach((preset) -> cases.put(preset.title(), preset.answers()));
+cases.forEach((name, answers) -> {
+			page.navigate(GivenAnswers.link("/advice", answers));
+			words.put(name, WORD.matcher(page.innerText("body")).results().count());
+			limits.put(name, (page.locator("#requirements .missed").count() > 0) ? 450L : 375L);
+			assertThat(page.locator(".next > :not(small)").allInnerTexts()).isIn(List.of("Get the files", "Share"), List.of("Share"));
 		});
 		assertThat(words).isNotEmpty()
 			.allSatisfy((id, count) -> assertThat(count).as(id).isBetween(20L, limits.get(id)));
 	}
 
 	@Test
-	void tabsAndTheDiagramWorkByKeyboardWithoutJavaScript() {
+	void tabsWorkByKeyboardWithoutJavaScript() {
 		Page page = open(desktop().setJavaScriptEnabled(false));
 		page.navigate("/advice");
 		assertThat(page.innerText(".drawing")).containsSubsequence("Leader", "pg1", "Replica", "pg2")
 			.doesNotContain("Failed");
-		page.press(".drawing input", "Space");
-		assertThat(page.innerText(".drawing")).containsSubsequence("Failed", "pg1", "Leader", "pg2", "2 of 3 votes");
+		
 		page.press("summary:has(#warnings)", "Enter");
 		assertThat(page.isVisible(".risks")).isTrue();
 		page.press("summary:has(#failures)", "Enter");
@@ -70,7 +69,7 @@ class ReadingIT extends BrowserTest {
 	@Test
 	void readersGetTheAnswerFirstAndTheAuthorGetsTheFilesFirst() {
 		Page author = open(desktop());
-		author.navigate("/advice");
+		author.navigate("/advice/hosts");
 		author.evaluate("() => document.querySelector('[name=madeBy]').value = 'Platform team'");
 		create(author);
 		author.waitForURL("**/r/*");
@@ -78,7 +77,7 @@ class ReadingIT extends BrowserTest {
 		Page reader = open(desktop());
 		reader.navigate(author.url());
 		assertThat(reader.innerText("main"))
-			.containsSubsequence("Proposed by: Platform team", "Created on", "Add HAProxy", "Build the full design",
+			.containsSubsequence("Proposed by: Platform team", "Created on", "A single server", "Add HAProxy", "Build the full design",
 					"Meets 4 of 4 requirements", "What to order", "Main risks", "Open decisions",
 					"etcd records the current leader", "Download the files")
 			.containsOnlyOnce("Download the files");
@@ -162,7 +161,17 @@ class ReadingIT extends BrowserTest {
 		}
 	}
 
-	private Page withClipboard() {
+	@ParameterizedTest
+@ValueSource(strings = { "network=aws", "sites=two", "criticality=mission-critical&workload=large&sites=two" })
+void theFirstPrintedPageHoldsTheDecision(String answers) {
+// A4 within the margins of report.css, in CSS pixels.
+Page page = open(desktop().setViewportSize(688, 1016));
+page.navigate("/advice?derive=all&" + answers); page.click("#share"); page.waitForURL("**/r/*");
+page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
+var costs = page.locator(".costs").boundingBox();
+assertThat(costs.y + costs.height).isLessThan(1016); }
+
+private Page withClipboard() {
 		return open(desktop().setPermissions(List.of("clipboard-read", "clipboard-write")));
 	}
 

@@ -6,66 +6,42 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** A shared link contains what the page showed, whatever the hosts form holds. */
+/** A shared link contains what the page showed, and no address that the user withheld. */
 @Exhaustive
 class SharingIT extends BrowserTest {
 
 	private static final String[] PRIVATE = { "10.8.0.", "vm1", "alice" };
 
-	@ParameterizedTest
-	@ValueSource(strings = { "/advice?criticality=internal&derive=all", "/advice?hosts=one&derive=all",
-			"/advice?criticality=revenue&derive=all", "/advice?design=simple", SIMPLE })
-	void rememberedHostsAreListedAndNotShared(String address) {
-		Page page = withOwnHosts();
-		create(page);
-		page.waitForURL("**/r/*");
-		page.navigate(address);
-		PlaywrightAssertions.assertThat(page.locator("#entered")).isVisible();
-		PlaywrightAssertions.assertThat(page.locator("#entered")).containsText("alice");
-		assertThat(page.locator("#entered").innerText()).contains("10.8.0.11");
-		picture(page, "remembered-hosts");
-		assertThat(share(page)).doesNotContain(PRIVATE);
-	}
-
 	@Test
-	void entriesOfTheFoldedFormAreNotShared() {
-		Page page = withOwnHosts();
-		page.locator("#about-backups").selectOption("s3");
-		page.locator(".step-head a").click();
-		PlaywrightAssertions.assertThat(page.locator("#entered")).containsText("10.8.0.11");
-		assertThat(share(page)).doesNotContain(PRIVATE).doesNotContain("backups: s3");
-	}
+void rememberedHostsAreNotSharedFromAPageWithExamples() { Page page = withOwnHosts(); page.navigate(SIMPLE); assertThat(share(page)).doesNotContain(PRIVATE); }
+
+
 
 	@Test
 	void aPageWithOwnHostsSaysSoAndSharesThem() {
 		Page page = withOwnHosts();
 		create(page);
 		page.getByText("Start from these answers").click();
-		page.locator("#hosts-0-address").fill("10.8.0.77");
-		assertThat(page.locator("#share").textContent()).isEqualTo("Share a report with your addresses");
-		assertThat(share(page)).contains("10.8.0.11").doesNotContain("10.8.0.77");
+		assertThat(page.locator("#share-means").textContent()).contains("with your addresses"); assertThat(share(page)).contains("10.8.0.11");
 	}
 
 	@Test
 	void theChoiceOfExampleAddressesIsRememberedWithTheHosts() {
 		Page page = withOwnHosts();
-		page.locator("#optional > summary").click();
+		page.locator("#sharing > summary").click();
 		page.locator("#addresses-examples").check();
 		page.navigate("/advice?derive=all");
 		create(page);
-		assertThat(answers(page)).doesNotContain(PRIVATE);
+		assertThat(answers(page) + page.content()).doesNotContain(PRIVATE);
 	}
 
 	@Test
 	void rememberedHostsCanBeCleared() {
 		Page page = withOwnHosts();
-		page.setViewportSize(360, 740);
-		page.navigate("/advice?derive=all");
+		page.setViewportSize(360, 740); page.navigate("/advice/hosts?derive=all");
 		PlaywrightAssertions.assertThat(page.locator("#entered")).isVisible();
 		picture(page, "remembered-hosts-phone");
 		page.getByText("Clear the form").click();

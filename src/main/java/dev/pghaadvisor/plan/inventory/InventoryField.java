@@ -169,7 +169,7 @@ public final class InventoryField<T> {
 		return this.lines;
 	}
 
-	boolean isHarmless() {
+	public boolean isHarmless() {
 		return this.harmless;
 	}
 

@@ -136,7 +136,7 @@ public final class InventoryFields {
 
 	/** The wizard asks for it, beside the question about the size. */
 	public static final InventoryField<Integer> DATABASE_SIZE_GB = computed(StatedSize.FIELD,
-			FieldType.number(Measure.GIB, StatedSize.MOST), (reader) -> null)
+			FieldType.number(Measure.DATA, StatedSize.MOST), (reader) -> null)
 		.described("The size that disks, backup space and the times to copy and restore are calculated for. "
 				+ "For a new cluster, it replaces the answer workload.", 200)
 		.askedIf((settings, roles) -> false)

@@ -25,7 +25,10 @@ enum Measure {
 	/** Accepts the output of {@code free} and {@code df}. GB is read as GiB. */
 	GIB(" GiB", "[kmgt](i?b|i|bytes?)?|(kilo|mega|giga|tera)bytes?", 1024, 2),
 
-	/** Accepts the output of {@code ethtool}. */
+	/** An amount of data, which is rounded up so that it fits. */
+DATA(GIB.name, GIB.units.pattern(), GIB.step, GIB.own),
+
+/** Accepts the output of {@code ethtool}. */
 	MBIT(" Mbit/s", "[kmg](b|bits?|be)?(/s|ps)?|(kilo|mega|giga)bits?(/s)?", 1000, 1);
 
 	private static final String PREFIXES = "kmgt";
@@ -83,11 +86,11 @@ enum Measure {
 			throw new IllegalArgumentException("The value must be a number, not " + Shown.kind(given));
 		}
 		// Round down: free shows 31.2 GiB on a host with 32 GiB.
-		BigDecimal whole = value.setScale(0, RoundingMode.DOWN);
+		BigDecimal whole = value.setScale(0, (this == DATA) ? RoundingMode.UP : RoundingMode.DOWN);
 		if (whole.signum() <= 0 || whole.compareTo(BigDecimal.valueOf(most)) > 0) {
 			throw new IllegalArgumentException(Shown.of(given.toString()) + " is out of range");
 		}
-		if (this != GIB && whole.compareTo(value) != 0) {
+		if (this != GIB && this != DATA && whole.compareTo(value) != 0) {
 			throw new IllegalArgumentException(Shown.of(given.toString()) + " is not a whole number");
 		}
 		return whole.intValueExact();

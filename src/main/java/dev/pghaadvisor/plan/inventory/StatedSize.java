@@ -24,7 +24,7 @@ public final class StatedSize {
 	 * @throws IllegalArgumentException with the reason, if the value is no size
 	 */
 	public static int read(Object given) {
-		return Measure.GIB.read(given, MOST);
+		return Measure.DATA.read(given, MOST);
 	}
 
 	/** Returns empty for an invalid size too, which the inventory refuses later. */

@@ -45,7 +45,7 @@ public final class Changes {
 			// The router ID follows the VIP, unless it is entered.
 			.filter((one) -> !(one.what().equals("virtualRouterId")
 					&& change.differs((plan) -> plan.inventory().find(InventoryFields.VIP))))
-			.map((one) -> new ClusterChange.ChangedValue(one.what(), one.then(), one.now(), effect(one, change)))
+			.map((one) -> new ClusterChange.ChangedValue(one.what(), one.then(), one.now(), effect(one, change), FieldLabels.words(one, advisor.questionnaire())))
 			.toList();
 		String name = running.plan().inventory().cluster().value();
 		List<Message> refusals = Refusals.of(change, settings);
@@ -54,16 +54,19 @@ public final class Changes {
 				|| changed.stream().noneMatch((path) -> path.matches("(second/)?(hosts/.*|topology.json)"))) {
 			return new ClusterChange(headline(refusals.isEmpty() ? "nothing" : "refused", name, ""), inputs, List.of(),
 					"none", 0, List.of(), List.of(), refusals.isEmpty() ? verdicts(advisor, change) : List.of(),
-					List.of(), refusals, List.of(), List.of());
+					List.of(), refusals, List.of(), List.of(), "");
 		}
 		Procedure procedure = new Procedure(change, settings, sameFolder);
 		Impact impact = new Impact(procedure, bundle, changed);
-		return new ClusterChange(headline(procedure, inputs, name), inputs, settings.values(), impact.postgresql(),
+		if (!wanted.shape().platform().installed()) {
+ManualChange manual = new ManualChange(procedure, running, files, bundle);
+return new ClusterChange(headline(procedure, inputs, name), inputs, settings.values(), manual.postgresql(), 0, List.of(), manual.clients(impact.clients()), verdicts(advisor, change), warnings(advisor, change), List.of(), manual.byHand(), manual.commands(), manual.diff()); }
+return new ClusterChange(headline(procedure, inputs, name), inputs, settings.values(), impact.postgresql(),
 				impact.switchovers(), impact.actions(), impact.clients(), verdicts(advisor, change),
-				warnings(advisor, change), List.of(), procedure.byHand(), procedure.commands());
+				warnings(advisor, change), List.of(), procedure.byHand(), procedure.commands(), "");
 	}
 
-	private static Message effect(Difference one, SiteChange change) {
+	private static Message effect(Difference one, SiteChange change) { if (!change.now().shape().platform().installed()) { return Message.of("effect.manual"); }
 		String[] path = one.what().split(" ");
 		if (path[0].equals(InventoryFields.POSTGRESQL_SETTINGS.id())) {
 			return Message.of("effect.unknown");
@@ -155,7 +158,7 @@ public final class Changes {
 			.filter(Map.Entry::getValue)
 			.findFirst()
 			.map((kind) -> headline(kind.getKey(), name, added + removed))
-			.orElseGet(() -> headline((inputs.size() == 1) ? "value" : "settings", name,
+			.orElseGet(() -> headline((inputs.size() == 1 && inputs.get(0).name().startsWith(InventoryFields.POSTGRESQL_SETTINGS.id())) ? "value" : "settings", name,
 					inputs.get(0).name().replaceFirst(".* ", "")));
 	}
 

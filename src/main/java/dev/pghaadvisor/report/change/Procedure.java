@@ -41,7 +41,7 @@ record Procedure(SiteChange change, SettingChanges settings, boolean sameFolder)
 	List<String> commands() {
 		List<String> commands = new ArrayList<>(
 				List.of((this.sameFolder && !upgrades()) ? "sh prepare.sh" : "sh prepare.sh --from OLD_DIR"));
-		if (!this.change.now().shape().platform().installed() || addsTls()) {
+		if ( addsTls()) {
 			return commands;
 		}
 		commands.addAll(upgrades() ? upgrade() : bothSites());
@@ -91,7 +91,6 @@ record Procedure(SiteChange change, SettingChanges settings, boolean sameFolder)
 		ClusterPlan now = this.change.now();
 		Map<String, Boolean> steps = new LinkedHashMap<>();
 		steps.put("old-dir", !this.sameFolder || upgrades());
-		steps.put("config-only", !now.shape().platform().installed());
 		steps.put("tls", addsTls());
 		steps.put("upgrade", upgrades());
 		steps.put("leading-site", this.change.second().isPresent());

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
@@ -36,11 +37,16 @@ public record Reevaluation(List<String> notes, List<Difference> differences) {
 		differences = List.copyOf(differences);
 	}
 
-	public static Reevaluation of(ReportWriter writer, EarlierReport report) {
+	public static Reevaluation of(ReportWriter writer, EarlierReport report) { return of(writer, report, UnaryOperator.identity()); }
+
+/**
+ * @param assuming applies the assumptions that the report's author typed
+ */
+public static Reevaluation of(ReportWriter writer, EarlierReport report, UnaryOperator<Recommendation> assuming) {
 		Advisor advisor = writer.advisor();
 		List<String> notes = new ArrayList<>();
 		Map<String, String> answers = understood(report.answers(), advisor.questionnaire(), notes);
-		Recommendation today = consult(report, answers, advisor, notes);
+		Recommendation today = assuming.apply(consult(report, answers, advisor, notes));
 		ReportView then = report.view();
 		Report now = writer.sections(today);
 		List<Difference> differences = new ArrayList<>();

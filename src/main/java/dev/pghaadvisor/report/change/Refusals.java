@@ -71,7 +71,7 @@ final class Refusals {
 		if (site.then().shape().entry() == ClientAccess.KEEPALIVED && site.renamed().isEmpty()) {
 			fixed(site, second ? "standbyVip" : "vip", (plan) -> plan.inventory().vip());
 			add(!site.differs((plan) -> plan.inventory().vip())
-					&& site.differs((plan) -> plan.inventory().virtualRouterId()), "fixed", "virtualRouterId");
+					&& site.differs((plan) -> plan.inventory().virtualRouterId()), "fixed", Message.of("fixed.virtualRouterId"));
 			fixed(site, "interface",
 					(plan) -> site.keeping(Role.KEEPALIVED).stream().map(plan::networkInterface).toList());
 		}
@@ -88,7 +88,7 @@ final class Refusals {
 	}
 
 	private void fixed(SiteChange change, String field, Function<ClusterPlan, ?> value) {
-		add(change.differs(value), "fixed", field);
+		add(change.differs(value), "fixed", Message.of("fixed." + field));
 	}
 
 	private void add(boolean refused, String key, Object... arguments) {

@@ -7,11 +7,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.web.server.FilesParameter;
 import jakarta.servlet.http.HttpServletRequest;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
@@ -121,15 +125,17 @@ final class ApiRequest {
 		}
 		root.propertyNames()
 			.stream()
-			.filter((name) -> !FIELDS.contains(name) && !name.equals(RULES_VERSION))
+			.filter((name) -> !FIELDS.contains(name) && !name.equals(RULES_VERSION) && !name.equals(FilesParameter.NAME))
 			.forEach((name) -> errors.add(new InputError(Printable.of(name), "This field doesn't exist", FIELDS)));
-		Map<String, String> answers = answers(root.path("answers"), errors);
+		Optional<BundleKind> files = root.has(FilesParameter.NAME) ? Named.find(BundleKind.class, root.path(FilesParameter.NAME).asString("")) : Optional.of(BundleKind.FULL);
+if (files.isEmpty()) { errors.add(FilesParameter.INVALID); }
+Map<String, String> answers = answers(root.path("answers"), errors);
 		Map<String, Object> inventory = inventory(root.path("inventory"), errors);
 		if (!errors.isEmpty()) {
 			throw new BadRequestException("The request doesn't match the documented format.",
 					errors.stream().limit(MAX_ERRORS).toList());
 		}
-		return new ClusterRequest(answers, inventory, root.path(RULES_VERSION).stringValue(null));
+		return new ClusterRequest(answers, inventory, root.path(RULES_VERSION).stringValue(null), files.orElseThrow());
 	}
 
 	private static Map<String, String> answers(JsonNode node, List<InputError> errors) {

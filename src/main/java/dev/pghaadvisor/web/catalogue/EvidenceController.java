@@ -3,6 +3,7 @@ package dev.pghaadvisor.web.catalogue;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -46,7 +47,7 @@ class EvidenceController {
 	}
 
 	@GetMapping("/evidence")
-	String evidence(Model model) {
+	String evidence(Model model, Locale locale) { model.addAttribute("sizes", new SizeNames(locale));
 		model.addAllAttributes(this.tables.get());
 		return "evidence";
 	}

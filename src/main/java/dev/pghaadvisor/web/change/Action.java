@@ -102,7 +102,7 @@ enum Action implements Named {
 				.filter((answer) -> form.getOrDefault("take", List.of()).contains(answer.question().id()))
 				.forEach((answer) -> answers.put(answer.question().id(), answer.option().id()));
 			default -> {
-				return Draft.request(typed.apply("edited"));
+				return PendingChange.request(typed.apply("edited"));
 			}
 		}
 		return new ClusterRequest(answers, inventory, null);

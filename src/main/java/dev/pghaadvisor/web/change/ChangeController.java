@@ -9,16 +9,21 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.report.ClusterChange;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.store.Reports;
 import dev.pghaadvisor.store.StoreFullException;
 import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.web.files.Downloads;
 import dev.pghaadvisor.web.reports.NewReport;
+import dev.pghaadvisor.web.server.FilesParameter;
 import dev.pghaadvisor.web.server.StoreErrors;
 import dev.pghaadvisor.web.server.WebProperties;
 import jakarta.servlet.http.HttpServletResponse;
@@ -73,23 +78,24 @@ class ChangeController {
 	String load(@RequestParam("file") MultipartFile file, Model model, HttpServletResponse response)
 			throws IOException {
 		byte[] bytes = file.getBytes();
-		attempt(() -> Draft.of(this.advisor, Draft.request(bytes)), model, response)
+		attempt(() -> PendingChange.of(this.advisor, PendingChange.request(bytes)), model, response)
 			.ifPresent((draft) -> show(draft, Map.of(), model));
 		return PAGE;
 	}
 
 	@PostMapping(path = "/change", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	String change(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletResponse response) {
-		Draft draft = attempt(() -> read(form), model, response).orElse(null);
+	Object change(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletResponse response) {
+		PendingChange draft = attempt(() -> read(form), model, response).orElse(null);
 		if (draft == null) {
 			return PAGE;
 		}
-		Optional<Draft> changed = Named.find(Action.class, Objects.toString(form.getFirst("do"), ""))
+		Optional<PendingChange> changed = Named.find(Action.class, Objects.toString(form.getFirst("do"), ""))
 			.flatMap((action) -> attempt(() -> draft.with(this.advisor, action.applied(draft.plan(), form)), model,
 					response));
-		if (form.containsKey("create")) {
+		if (form.containsKey("create") || form.containsKey("download")) {
 			ClusterChange change = draft.change(this.advisor);
-			if (change.refusals().isEmpty() && stored(draft, change, model, response)) {
+			if (change.refusals().isEmpty() && form.containsKey("download")) { return Downloads.zip(this.writer.bundle(draft.wanted(), change)); }
+if (change.refusals().isEmpty() && stored(draft, change, model, response)) {
 				return "created";
 			}
 		}
@@ -99,7 +105,7 @@ class ChangeController {
 		return PAGE;
 	}
 
-	private boolean stored(Draft draft, ClusterChange change, Model model, HttpServletResponse response) {
+	private boolean stored(PendingChange draft, ClusterChange change, Model model, HttpServletResponse response) {
 		try {
 			NewReport.redirect(this.reports.create(draft.wanted(), change), this.properties, response);
 			return true;
@@ -114,33 +120,37 @@ class ChangeController {
 		return false;
 	}
 
-	private Draft read(MultiValueMap<String, String> form) {
-		Draft draft = Draft.of(this.advisor, Draft.request(Objects.toString(form.getFirst("running"), "")));
+	private PendingChange read(MultiValueMap<String, String> form) {
+		ClusterRequest running = PendingChange.request(Objects.toString(form.getFirst("running"), ""));
+// Reports and older zips don't say which kind was installed, so the user can.
+PendingChange draft = PendingChange.of(this.advisor, running, Named.find(BundleKind.class, Objects.toString(form.getFirst(FilesParameter.NAME), "")).orElse(running.files()));
 		String wanted = form.getFirst("wanted");
-		return (wanted == null || form.containsKey("undo")) ? draft : draft.with(this.advisor, Draft.request(wanted));
+		return (wanted == null || form.containsKey("undo")) ? draft : draft.with(this.advisor, PendingChange.request(wanted));
 	}
 
-	private static Optional<Draft> attempt(Supplier<Draft> work, Model model, HttpServletResponse response) {
+	private Optional<PendingChange> attempt(Supplier<PendingChange> work, Model model, HttpServletResponse response) {
 		try {
 			return Optional.of(work.get());
 		}
 		catch (InvalidAnswersException ex) {
-			model.addAttribute("fieldErrors", ex.errors());
+			model.addAttribute("fieldErrors", LabelledError.of(ex.errors(), this.advisor.questionnaire()));
 		}
 		catch (InvalidInventoryException ex) {
-			model.addAttribute("fieldErrors", ex.errors());
+			model.addAttribute("fieldErrors", LabelledError.of(ex.errors(), this.advisor.questionnaire()));
 		}
-		catch (IllegalArgumentException ex) {
+		catch (IllegalArgumentException | SmallZip.RefusedException ex) {
 			model.addAttribute("errors", List.of(String.valueOf(ex.getMessage())));
 		}
 		response.setStatus(HttpStatus.BAD_REQUEST.value());
 		return Optional.empty();
 	}
 
-	private void show(Draft draft, Map<String, String> typed, Model model) {
+	private void show(PendingChange draft, Map<String, String> typed, Model model) {
 		model.addAttribute("draft", draft);
 		model.addAttribute("plan", draft.plan());
-		model.addAttribute("typed", typed);
+		model.addAttribute("resendTo", "/change");
+model.addAttribute("otherKind", draft.running().shape().platform().smallZip() || SmallZip.of(draft.wanted()).offered());
+model.addAttribute("typed", typed);
 		model.addAttribute("change",
 				draft.runningText().equals(draft.wantedText()) ? null : draft.change(this.advisor));
 		model.addAttribute("drawing", this.writer.sections(draft.wanted()).brief().drawing());

@@ -1,23 +1,19 @@
 package dev.pghaadvisor.web.files;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.advice.SmallZip;
-import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
-import dev.pghaadvisor.plan.shape.BundleKind;
+import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
-import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.review.FactsCode;
+import dev.pghaadvisor.web.input.AssumptionForm;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.server.ErrorPages;
 import dev.pghaadvisor.web.server.FilesParameter;
@@ -25,10 +21,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.http.ContentDisposition;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -39,7 +31,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.server.ResponseStatusException;
 
 /**
  * Previews the files for a set of answers, with the example inventory. Nothing is stored.
@@ -52,11 +43,11 @@ class FilesController {
 
 	private final Advisor advisor;
 
-	private final ReportWriter writer;
+	private final Downloads downloads;
 
-	FilesController(Advisor advisor, ReportWriter writer) {
+	FilesController(Advisor advisor, Downloads downloads) {
 		this.advisor = advisor;
-		this.writer = writer;
+		this.downloads = downloads;
 	}
 
 	@ModelAttribute
@@ -76,17 +67,17 @@ class FilesController {
 		String since = all.remove(FilesPage.SINCE);
 		String back = GivenAnswers.link("/advice", all);
 		GivenAnswers given = given(query);
-		Recommendation recommendation = consult(given);
+		Recommendation recommendation = AssumptionForm.applied(this.advisor, consult(given), query);
 		if (!given.replaced().isEmpty() || !recommendation.hasBundle()) {
 			return "redirect:" + back;
 		}
 		String answers = GivenAnswers.link("", all);
 		model.addAttribute("back", back);
-		model.addAttribute("zip", "/advice/bundle.zip" + answers);
+		model.addAttribute("next", "/advice/hosts" + answers);
 		if (since != null) {
 			all.put(FilesPage.SINCE, since);
 		}
-		return FilesPage.show(files(recommendation), path, query.getFirst(FilesPage.BESIDE),
+		return FilesPage.show(this.downloads.files(recommendation), path, query.getFirst(FilesPage.BESIDE),
 				(since != null) ? earlier(since) : null,
 				new FileLinks("/advice/files/", "/advice/raw/", GivenAnswers.link("", all), answers), model);
 	}
@@ -96,38 +87,20 @@ class FilesController {
 	 * defaults.
 	 */
 	private Map<String, byte[]> earlier(String answers) {
-		return files(consult(GivenAnswers.ofAddress(this.advisor.questionnaire(), "?" + answers)));
+		return this.downloads.files(consult(GivenAnswers.ofAddress(this.advisor.questionnaire(), "?" + answers)));
 	}
 
 	@GetMapping("/advice/raw/{*path}")
 	ResponseEntity<byte[]> raw(@PathVariable String path, @RequestParam MultiValueMap<String, String> query) {
-		byte[] file = files(recommendation(query)).get(path.replaceFirst("^/", ""));
-		if (file == null) {
-			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
-		}
-		String name = path.substring(path.lastIndexOf('/') + 1);
-		return ResponseEntity.ok()
-			.contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
-			.header(HttpHeaders.CONTENT_DISPOSITION, ContentDisposition.inline().filename(name).build().toString())
-			.body(file);
+		return Downloads.text(this.downloads.files(recommendation(query)), path);
 	}
 
 	@GetMapping("/advice/bundle.zip")
 	ResponseEntity<byte[]> zip(@RequestParam MultiValueMap<String, String> query, HttpServletRequest request) {
-		BundleKind files = FilesParameter.of(request);
+		
 		MultiValueMap<String, String> answers = new LinkedMultiValueMap<>(query);
 		answers.remove(FilesParameter.NAME);
-		Recommendation recommendation = this.advisor.withFiles(recommendation(answers), files);
-		if (!recommendation.hasBundle()) {
-			ErrorPages.explain("There are no files for these answers. " + recommendation.blockedBecause(), request);
-			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
-		}
-		Bundle bundle = this.writer.bundle(recommendation);
-		return ResponseEntity.ok()
-			.contentType(new MediaType("application", "zip"))
-			.header(HttpHeaders.CONTENT_DISPOSITION,
-					ContentDisposition.attachment().filename(bundle.name() + ".zip").build().toString())
-			.body(bundle.zip());
+		return this.downloads.zip(recommendation(answers), request);
 	}
 
 	/** Rejects invalid answers so that a download never silently uses defaults. */
@@ -140,7 +113,8 @@ class FilesController {
 				.filter(answers::containsKey)
 				.forEach((field) -> built.put(field, answers.remove(field)));
 		}
-		return this.advisor.consult(answers, built);
+		Optional.ofNullable(answers.remove(StatedSize.FIELD)).ifPresent((size) -> built.put(StatedSize.FIELD, size));
+return AssumptionForm.applied(this.advisor, this.advisor.consult(answers, built), query);
 	}
 
 	private Recommendation consult(GivenAnswers given) {
@@ -159,12 +133,7 @@ class FilesController {
 		ErrorPages.send(ex.errors(), request, response);
 	}
 
-	@ExceptionHandler
-	void refused(SmallZip.RefusedException ex, HttpServletRequest request, HttpServletResponse response)
-			throws IOException {
-		ErrorPages.explain(String.valueOf(ex.getMessage()), request);
-		response.sendError(HttpStatus.NOT_FOUND.value());
-	}
+
 
 	private static boolean isBesideAnswers(String name) {
 		return BESIDE_ANSWERS.contains(name) || name.startsWith("assume-") || name.equals(FactsCode.PARAMETER);
@@ -176,13 +145,6 @@ class FilesController {
 		return GivenAnswers.of(this.advisor.questionnaire(), answers);
 	}
 
-	private SortedMap<String, byte[]> files(Recommendation recommendation) {
-		if (!recommendation.hasBundle()) {
-			return new TreeMap<>(this.writer.documents(recommendation));
-		}
-		SortedMap<String, byte[]> files = new TreeMap<>();
-		this.writer.bundle(recommendation).files().forEach((path, file) -> files.put(path, file.bytes()));
-		return files;
-	}
+
 
 }

@@ -39,7 +39,10 @@ final class MarkdownPage {
 	static String html(String markdown, Set<String> paths, FileLinks links) {
 		return html(markdown, (link) -> {
 			String path = link.getDestination().split("#", 2)[0];
-			if (paths.contains(path)) {
+			if (paths.contains(path) && links.equals(FileLinks.NONE)) {
+while (link.getFirstChild() != null) { link.insertBefore(link.getFirstChild()); }
+link.unlink(); }
+else if (paths.contains(path)) {
 				link.setDestination(links.unmarked(path) + link.getDestination().substring(path.length()));
 			}
 		});

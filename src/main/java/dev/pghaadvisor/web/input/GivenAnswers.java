@@ -11,6 +11,7 @@ import java.util.Optional;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.StatedSize;
+import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Named;
@@ -92,8 +93,10 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 			size(size, replaced).ifPresent((gigabytes) -> built.put(StatedSize.FIELD, gigabytes));
 			superfluous |= !size.equals(built.get(StatedSize.FIELD));
 		}
-		query.keySet()
-			.stream()
+		if (built.containsKey(StatedSize.FIELD) && !Built.isIn(built)) {
+// The size selects its range, so the range is no answer of its own.
+raw.remove(DatabaseSize.CHOICE.id()); }
+query.keySet().stream()
 			.filter((name) -> !name.equals(StatedSize.FIELD))
 			.filter((name) -> !name.equals(STEP) && !name.equals(Derive.KEY) && !questionnaire.asks(name))
 			.filter((name) -> !(query.containsKey("size") && Built.FIELDS.contains(name)) && !built.containsKey(name))

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.shape.Role;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,10 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 		return members().stream().map((row) -> String.join("+", row.roleIds())).collect(Collectors.joining(" "));
 	}
 
-	boolean isSuggested() {
+	boolean isUntouched() {
+return isSuggested() && this.rows.stream().allMatch((row) -> row.values().keySet().stream().filter(row::has).allMatch(StatedRoles.FIELD::equals)); }
+
+boolean isSuggested() {
 		return members().isEmpty() || layout().equals(this.suggested);
 	}
 

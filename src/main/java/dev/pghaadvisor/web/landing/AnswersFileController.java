@@ -5,9 +5,10 @@ import java.io.IOException;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
+import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.TypedInventory;
-import dev.pghaadvisor.web.wizard.AdvicePage;
+import dev.pghaadvisor.web.wizard.HostsPage;
 import jakarta.servlet.http.HttpServletResponse;
 
 import org.springframework.http.HttpStatus;
@@ -29,9 +30,11 @@ class AnswersFileController {
 
 	private final Advisor advisor;
 
-	private final AdvicePage page;
+	private final HostsPage page;
 
-	AnswersFileController(Advisor advisor, AdvicePage page) {
+private final Drafts drafts;
+
+	AnswersFileController(Advisor advisor, HostsPage page, Drafts drafts) { this.drafts = drafts;
 		this.advisor = advisor;
 		this.page = page;
 	}
@@ -50,12 +53,10 @@ class AnswersFileController {
 		}
 		ClusterRequest.Upgraded upgraded = saved.upgrade(this.advisor.ruleBook());
 		model.addAttribute("unasked", upgraded.unasked());
-		GivenAnswers given = GivenAnswers
-			.of(this.advisor.questionnaire(), MultiValueMap.fromSingleValue(upgraded.request().answers()))
-			.withSizeOf(upgraded.request().inventory());
 		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>();
-		typed.setAll(TypedInventory.fields(upgraded.request().inventory()));
-		return this.page.show(given.with(TypedInventory.unknown(typed)), typed, model);
+typed.setAll(TypedInventory.fields(upgraded.request().inventory()));
+GivenAnswers given = GivenAnswers.of(this.advisor.questionnaire(), MultiValueMap.fromSingleValue(upgraded.request().answers())).withSizeOf(upgraded.request().inventory());
+return this.page.show(this.drafts.ofForm(given.with(TypedInventory.unknown(typed)), typed), model);
 	}
 
 }

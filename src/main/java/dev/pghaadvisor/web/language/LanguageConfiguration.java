@@ -45,7 +45,8 @@ class LanguageConfiguration implements WebMvcConfigurer {
 
 	@Bean
 	TextConversion textConversion(Translator translator, SpringTemplateEngine engine) {
-		TextConversion conversion = new TextConversion(translator::render);
+		TextConversion conversion = new TextConversion((value, page) -> { String text = translator.render(value, page.getLocale());
+return page.containsVariable("earlier") ? text : Glossary.current(text, page.getLocale()); });
 		conversion.addTo(engine);
 		return conversion;
 	}
@@ -81,7 +82,7 @@ class LanguageConfiguration implements WebMvcConfigurer {
 			response.addHeader(HttpHeaders.VARY, HttpHeaders.ACCEPT_LANGUAGE + ", " + HttpHeaders.COOKIE);
 			page.addObject("translated", language != Language.ENGLISH);
 			page.addObject("languages",
-					LanguageController.links(request, language, page.getModel().containsKey("form")));
+					LanguageController.links(request, language, page.getModel().containsKey("resendTo")));
 			Language.chosenNow(request)
 				.ifPresent((chosen) -> response.addHeader(HttpHeaders.SET_COOKIE,
 						LanguageController.cookie(chosen, this.properties)));

@@ -62,7 +62,7 @@ class LanguageController {
 		return Arrays.stream(Language.values())
 			.filter((language) -> language != current)
 			.map((language) -> new Link(language.id(), language.title(),
-					(sent && hasForm) ? ""
+					hasForm ? ""
 							: "/language/" + language.id() + "?" + BACK + "="
 									+ UriUtils.encode(here, StandardCharsets.UTF_8)))
 			.toList();

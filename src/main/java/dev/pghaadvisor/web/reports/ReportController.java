@@ -1,18 +1,18 @@
 package dev.pghaadvisor.web.reports;
 
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Named;
-import dev.pghaadvisor.report.CoverPage;
 import dev.pghaadvisor.report.ReportLinks;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
@@ -20,8 +20,11 @@ import dev.pghaadvisor.report.change.Reevaluation;
 import dev.pghaadvisor.store.Reports;
 import dev.pghaadvisor.store.StoredFiles;
 import dev.pghaadvisor.store.StoredReport;
+import dev.pghaadvisor.web.files.Downloads;
 import dev.pghaadvisor.web.files.FileLinks;
 import dev.pghaadvisor.web.files.FilesPage;
+import dev.pghaadvisor.web.input.AssumptionForm;
+import dev.pghaadvisor.web.input.CarriedOver;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.TypedCoverPage;
 import dev.pghaadvisor.web.input.TypedInventory;
@@ -39,6 +42,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
+import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.CookieValue;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
@@ -87,13 +91,13 @@ class ReportController {
 		if (report.inventory() != null) {
 			model.addAttribute("running", JsonMapper.shared()
 				.writeValueAsString(new TreeMap<>(
-						Map.of("answers", answers(report), "inventory", withLayout(report.inventory(), report)))));
+						Map.of("answers", answers(report), "inventory", withLayout(report.inventory(), report), FilesParameter.NAME, report.kind().id()))));
 		}
-		model.addAttribute(GivenAnswers.CURRENT, report.view().withSize(answers(report)));
+		model.addAttribute(GivenAnswers.CURRENT, parameters(report));
 		model.addAttribute("compareWith", compareWith(report));
 		model.addAttribute("links", links(report, compareWith(report) + "&b="));
 		model.addAttribute("today", this.writer.isOutdated(report.rulesVersion(), report.generatorVersion())
-				? Reevaluation.of(this.writer, this.reports.earlier(report)) : null);
+				? Reevaluation.of(this.writer, this.reports.earlier(report), (today) -> AssumptionForm.applied(this.advisor, SmallZip.of(today).offered() ? this.advisor.withFiles(today, report.kind()) : today, MultiValueMap.fromSingleValue(report.entered()))) : null);
 		return "report";
 	}
 
@@ -103,15 +107,23 @@ class ReportController {
 		StoredReport report = FoundReport.of(this.reports.find(token));
 		model.addAttribute("view", report.view());
 		model.addAttribute("token", token);
-		model.addAttribute(GivenAnswers.CURRENT, report.view().withSize(answers(report)));
+		model.addAttribute(GivenAnswers.CURRENT, parameters(report));
 		model.addAttribute("links", links(report, ""));
 		return "details";
 	}
 
-	private static ReportLinks links(StoredReport report, String compare) {
-		return new ReportLinks(true, true, report.view().facts().carried(), "/r/" + report.token() + "/details",
-				compare);
-	}
+/** The entries that can go into a URL. */
+private Map<String, String> parameters(StoredReport report) {
+if (report.entered().isEmpty()) { return report.view().withSize(answers(report)); }
+MultiValueMap<String, String> entered = MultiValueMap.fromSingleValue(report.entered());
+Map<String, String> parameters = GivenAnswers.among(this.advisor.questionnaire(), entered).carried();
+parameters.putAll(AssumptionForm.of(null, entered).carried());
+return parameters; }
+
+private ReportLinks links(StoredReport report, String compare) {
+Map<String, String> kept = parameters(report);
+kept.keySet().removeIf((name) -> name.equals(Derive.KEY) || this.advisor.questionnaire().asks(name));
+return new ReportLinks(true, false, report.entered().isEmpty() ? report.view().facts().carried() : kept, "/r/" + report.token() + "/details", compare); }
 
 	private static String compareWith(StoredReport report) {
 		return GivenAnswers.link("/compare", Map.of("a", GivenAnswers.query(report.view().withSize(report.answers()))));
@@ -135,15 +147,7 @@ class ReportController {
 
 	@GetMapping("/r/{token}/files/{*path}")
 	ResponseEntity<byte[]> file(@PathVariable String token, @PathVariable String path) {
-		byte[] file = files(token).byPath().get(path.replaceFirst("^/", ""));
-		if (file == null) {
-			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
-		}
-		String name = path.substring(path.lastIndexOf('/') + 1);
-		return ResponseEntity.ok()
-			.contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
-			.header(HttpHeaders.CONTENT_DISPOSITION, ContentDisposition.inline().filename(name).build().toString())
-			.body(file);
+		return Downloads.text(files(token).byPath(), path);
 	}
 
 	/** Shows a file alongside the reasons for its settings. */
@@ -153,7 +157,7 @@ class ReportController {
 		StoredReport stored = FoundReport.of(this.reports.find(token));
 		String report = "/r/" + token;
 		model.addAttribute("back", report);
-		model.addAttribute(GivenAnswers.CURRENT, answers(stored));
+		model.addAttribute(GivenAnswers.CURRENT, parameters(stored));
 		return FilesPage.show(this.reports.files(stored).byPath(), path, beside, null,
 				new FileLinks(report + "/read/", report + "/files/", "", ""), model);
 	}
@@ -166,20 +170,22 @@ class ReportController {
 	 * Returns the answers and inventory as hidden fields, to keep IP addresses out of
 	 * links.
 	 */
-	private Map<String, String> again(StoredReport report) {
-		Map<String, String> fields = new LinkedHashMap<>(answers(report));
-		Map<String, Object> inventory = report.inventory();
-		if (inventory != null) {
-			// Nothing says that this cluster was built, so other answers can give another
-			// design.
-			fields.putAll(TypedInventory.fields(Built.forgotten(withLayout(inventory, report))));
-		}
-		CoverPage cover = report.view().sheet();
-		if (cover != null) {
-			fields.putAll(TypedCoverPage.fields(cover));
-		}
-		return fields;
-	}
+private Map<String, String> again(StoredReport report) {
+Map<String, String> fields = report.entered().isEmpty() ? carriedOver(report) : new LinkedHashMap<>(report.entered());
+fields.putAll(TypedCoverPage.fields(report.view().sheet()));
+return fields; }
+
+/** Everything that a report has, if it doesn't know what the user entered. */
+private Map<String, String> carriedOver(StoredReport report) {
+ReportView view = report.view();
+Map<String, String> fields = new LinkedHashMap<>(answers(report));
+Map<String, Object> inventory = report.inventory();
+if (inventory != null) {
+// Nothing says that this cluster was built, so other answers can give another design.
+fields.putAll(TypedInventory.fields(Built.forgotten(withLayout(inventory, report)))); }
+if (view.design() != null && !view.advised().isEmpty()) { fields.put(Built.DESIGN, view.design()); }
+fields.put(CarriedOver.FIELD, CarriedOver.names(this.advisor.questionnaire(), view.answered("given").stream().map(ReportView.GivenAnswer::id).toList()));
+return fields; }
 
 	private static Map<String, Object> withLayout(Map<String, Object> inventory, StoredReport report) {
 		Map<String, Object> complete = new LinkedHashMap<>(inventory);

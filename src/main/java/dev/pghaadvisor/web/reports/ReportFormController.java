@@ -1,27 +1,20 @@
 package dev.pghaadvisor.web.reports;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Supplier;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
-import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.store.Created;
 import dev.pghaadvisor.store.Deletion;
 import dev.pghaadvisor.store.Reports;
 import dev.pghaadvisor.store.StoreFullException;
-import dev.pghaadvisor.web.input.GivenAnswers;
-import dev.pghaadvisor.web.input.HostTable;
+import dev.pghaadvisor.web.input.Draft;
+import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.TypedCoverPage;
-import dev.pghaadvisor.web.input.TypedInventory;
 import dev.pghaadvisor.web.server.StoreErrors;
 import dev.pghaadvisor.web.server.WebProperties;
-import dev.pghaadvisor.web.wizard.AdvicePage;
+import dev.pghaadvisor.web.wizard.HostsPage;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
@@ -51,11 +44,11 @@ class ReportFormController {
 
 	private static final String REAL_ADDRESSES = "with";
 
-	private final Advisor advisor;
+	private final Drafts drafts;
 
 	private final Reports reports;
 
-	private final AdvicePage page;
+	private final HostsPage page;
 
 	private final WebProperties properties;
 
@@ -65,8 +58,8 @@ class ReportFormController {
 		.maximumSize(1000)
 		.build();
 
-	ReportFormController(Advisor advisor, Reports reports, AdvicePage page, WebProperties properties) {
-		this.advisor = advisor;
+	ReportFormController(Drafts drafts, Reports reports, HostsPage page, WebProperties properties) {
+		this.drafts = drafts;
 		this.reports = reports;
 		this.page = page;
 		this.properties = properties;
@@ -76,43 +69,19 @@ class ReportFormController {
 	String create(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletResponse response) {
 		// Back can only show a submitted form again if the browser may keep it.
 		response.setHeader(HttpHeaders.CACHE_CONTROL, "no-cache, private");
-		GivenAnswers given = GivenAnswers.among(this.advisor.questionnaire(), form);
-		HostTable table = this.page.table(given, form);
-		MultiValueMap<String, String> typed = table.fields();
-		if (!given.replaced().isEmpty()) {
-			// The rules changed after the page was shown. Don't store a report that
-			// differs from what the user saw.
-			response.setStatus(HttpStatus.BAD_REQUEST.value());
-			return notStored("changed", given, table, model);
-		}
-		if (table.needsLook()) {
-			response.setStatus((table.questions().isEmpty() ? HttpStatus.OK : HttpStatus.BAD_REQUEST).value());
-			return this.page.show(given, table, model);
-		}
-		List<InputError> errors = new ArrayList<>(TypedCoverPage.errors(typed));
-		errors.addAll(table.gaps());
-		Recommendation recommendation;
+		Draft draft = this.drafts.toStore(form);
+if (!draft.isReady()) { return this.page.refuse(draft, model, response); }
+Created created;
 		try {
-			recommendation = this.advisor.consult(given.asked(), TypedInventory.json(typed));
-		}
-		catch (InvalidInventoryException ex) {
-			errors.addAll(ex.errors());
-			return again(given, table, errors, model, response);
-		}
-		if (!errors.isEmpty()) {
-			return again(given, table, errors, model, response);
-		}
-		Created created;
-		try {
-			created = createOnce(recommendation, typed);
+			created = createOnce(draft, form);
 		}
 		catch (StoreFullException ex) {
 			response.setStatus(HttpStatus.INSUFFICIENT_STORAGE.value());
-			return notStored("full", given, table, model);
+			return notStored("full", draft, model);
 		}
 		catch (DataAccessException | TransactionException ex) {
 			StoreErrors.tell(ex, response);
-			return notStored("away", given, table, model);
+			return notStored("away", draft, model);
 		}
 		NewReport.redirect(created, this.properties, response);
 		return "created";
@@ -146,26 +115,21 @@ class ReportFormController {
 		return "created";
 	}
 
-	private Created createOnce(Recommendation recommendation, MultiValueMap<String, String> typed) {
-		Supplier<Created> create = () -> this.reports.create(recommendation,
-				REAL_ADDRESSES.equals(typed.getFirst("addresses")), TypedCoverPage.read(typed));
+	private Created createOnce(Draft draft, MultiValueMap<String, String> typed) {
+boolean real = REAL_ADDRESSES.equals(typed.getFirst("addresses"));
+Supplier<Created> create = () -> this.reports.create(draft.recommendation(), real, TypedCoverPage.read(typed), draft.shared(real));
 		String token = typed.getFirst("_csrf");
 		return (token != null) ? this.sent.get(new Sent(token, typed.hashCode()), (form) -> create.get())
 				: create.get();
 	}
 
 	/** Shows the form again, with the reason why no report was created. */
-	private String notStored(String store, GivenAnswers given, HostTable table, Model model) {
+	private String notStored(String store, Draft draft, Model model) {
 		model.addAttribute("store", store);
-		return this.page.show(given, table, model);
+		return this.page.show(draft, model);
 	}
 
-	private String again(GivenAnswers given, HostTable table, List<InputError> errors, Model model,
-			HttpServletResponse response) {
-		response.setStatus(HttpStatus.BAD_REQUEST.value());
-		model.addAttribute(AdvicePage.SUBMITTED, true);
-		return this.page.showWithErrors(given, table, errors, model);
-	}
+
 
 	/**
 	 * Cache key of a form submission.

@@ -16,6 +16,7 @@ import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.web.hosts.PastedHosts;
+import dev.pghaadvisor.web.input.FormField;
 import dev.pghaadvisor.web.input.TypedInventory;
 
 import org.springframework.util.MultiValueMap;
@@ -64,7 +65,9 @@ final class FormReader {
 		String name = field.id();
 		String example = REQUIRED.getOrDefault(name, (field == InventoryFields.BACKUP_HOST_NAME) ? "backup1" : "");
 		String fallback = (field.isDerived() || !example.isEmpty()) ? "" : this.values.getOrDefault(name, "");
-		return field(name, field, Objects.requireNonNullElse(this.typed.getFirst(name), fallback), example);
+		String value = Objects.toString(this.typed.getFirst(name), "");
+// As a value, our suggestion would come back as the user's choice.
+return field(name, field, value, value.isBlank() ? example + fallback : example);
 	}
 
 	FormField field(String name, InventoryField<?> field, String value, String placeholder) {

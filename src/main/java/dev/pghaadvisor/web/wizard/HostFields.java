@@ -15,6 +15,7 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.text.Message;
+import dev.pghaadvisor.web.input.FormField;
 import dev.pghaadvisor.web.input.HostRow;
 import dev.pghaadvisor.web.input.HostSheet;
 import dev.pghaadvisor.web.input.SiteRows;

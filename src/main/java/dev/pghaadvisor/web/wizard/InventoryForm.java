@@ -17,23 +17,21 @@ import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.report.Drawing;
+import dev.pghaadvisor.web.input.FormField;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.HostRow;
 import dev.pghaadvisor.web.input.HostSheet;
-import dev.pghaadvisor.web.input.TypedInventory;
-import org.jspecify.annotations.Nullable;
 
-import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 
 /**
  * The inventory form, which keeps the user's input and shows errors beside their fields.
  *
- * @param groups the cluster's fields by form section, or empty if there is nothing to
- * fill in
+ * @param groups the cluster's fields by form section
  * @param hosts the rows of the first site
  * @param standby the rows of the second site
  * @param questions the questions about the hosts
@@ -41,8 +39,7 @@ import org.springframework.util.MultiValueMap;
  * @param built the entry point and, for a running cluster, its size
  */
 record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts, List<HostFields> standby,
-		List<QuestionView> questions, List<String> general, Map<String, String> built, @Nullable HostSheet sheet,
-		@Nullable Drawing drawing) {
+		List<QuestionView> questions, List<String> general, Map<String, String> built, HostSheet sheet, Drawing drawing) {
 
 	/**
 	 * Questions that decide which addresses the form needs, so users can change them in
@@ -50,25 +47,16 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	 */
 	private static final Set<String> IN_PLACE = Set.of("backups", "monitoring", "second-site");
 
-	private static final List<String> FOLDED = List.of("CLUSTER", "NETWORK", "POSTGRESQL", "SIZES", "SCHEDULE",
-			"REPORT");
+	private static final List<String> FOLDED = List.of("CLUSTER", "NETWORK", "POSTGRESQL", "SIZES", "SCHEDULE");
 
 	/** The sections that a field's name decides, instead of its group. */
-	private static final Map<String, String> SECTIONS = Map.of("vip|interface", "VIP", "standbyVip", "STANDBY_VIP",
+	private static final Map<String, String> SECTIONS = Map.of("applicationCidrs", "APPLICATIONS", "vip|interface", "VIP", "standbyVip", "STANDBY_VIP",
 			"standbyHosts", "STANDBY_LINES", "backupHost(Name|Address)", "BACKUP_HOST", "backupHostSsh.*", "BACKUP_SSH",
 			"s3.*", "S3", "backup(Time|Retention|Link).*", "SCHEDULE");
 
-	/** The form for answers that no design fits. */
-	static InventoryForm none(List<InputError> errors) {
-		return new InventoryForm(Map.of(), List.of(), List.of(), List.of(), FormReader.sentences(errors), Map.of(),
-				null, null);
-	}
+	
 
-	/** The form before anything was typed. */
-	static InventoryForm empty(@Nullable ClusterPlan plan) {
-		return (plan != null) ? of(plan, HostSheet.of(new LinkedMultiValueMap<>(), plan), List.of(), (error) -> false)
-				: none(List.of());
-	}
+	
 
 	static InventoryForm of(ClusterPlan plan, HostSheet sheet, List<InputError> errors, Predicate<InputError> urgent) {
 		MultiValueMap<String, String> typed = sheet.typed();
@@ -94,9 +82,8 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		Map<String, String> built = new LinkedHashMap<>(typed.toSingleValueMap());
 		built.keySet().retainAll(Built.FIELDS);
 		built.putIfAbsent("entry", plan.shape().entry().id());
-		// Show all questions once hosts are loaded, so that small changes need no other
-		// page.
-		boolean loaded = typed.containsKey("hosts[0].name") && !TypedInventory.isPasted(typed);
+		// A loaded file has settled every answer, so small changes need no other page.
+boolean loaded = plan.advice().answers().derive() != Derive.ALL && !sheet.isEmpty();
 		List<QuestionView> questions = QuestionView
 			.all(new GivenAnswers(plan.advice().answers(), built, List.of(), true))
 			.filter((one) -> switch (one.question().id()) {

@@ -3,12 +3,12 @@ package dev.pghaadvisor.web.wizard;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Prompt;
@@ -18,8 +18,11 @@ import dev.pghaadvisor.report.change.Consequence;
 import dev.pghaadvisor.report.change.FileChange;
 import dev.pghaadvisor.review.FactsCode;
 import dev.pghaadvisor.review.Fit;
+import dev.pghaadvisor.web.input.AssumptionForm;
+import dev.pghaadvisor.web.input.CarriedOver;
+import dev.pghaadvisor.web.input.Draft;
+import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.GivenAnswers;
-import dev.pghaadvisor.web.input.HostSheet;
 import dev.pghaadvisor.web.input.TypedInventory;
 import jakarta.servlet.http.HttpServletResponse;
 
@@ -33,7 +36,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.server.ResponseStatusException;
 
 /**
  * Asks the questions and shows the recommendation. The query string contains the answers.
@@ -45,11 +47,18 @@ class WizardController {
 	private static final MultiValueMap<String, String> FRESH = MultiValueMap
 		.fromSingleValue(Map.of(Derive.KEY, Derive.ALL.id()));
 
-	private final Advisor advisor;
+	/** Sent by buttons that prefer a page with a URL, which can be reloaded and bookmarked. */
+private static final String TO_LINK = "toLink";
+
+private final Advisor advisor;
 
 	private final AdvicePage page;
 
-	WizardController(Advisor advisor, AdvicePage page) {
+	private final Drafts drafts;
+
+private final HostsPage hosts;
+
+WizardController(Advisor advisor, AdvicePage page, Drafts drafts, HostsPage hosts) { this.drafts = drafts; this.hosts = hosts;
 		this.advisor = advisor;
 
 		this.page = page;
@@ -74,7 +83,7 @@ class WizardController {
 	 * links.
 	 */
 	@PostMapping(path = "/advisor", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	String questionsWithHosts(@RequestParam MultiValueMap<String, String> typed, Model model) {
+	String questionsWithHosts(@RequestParam MultiValueMap<String, String> typed, Model model, HttpServletResponse response) { remember(response); model.addAttribute("resendTo", "/advisor");
 		GivenAnswers given = GivenAnswers.among(this.advisor.questionnaire(), typed);
 		model.addAttribute("kept", TypedInventory.kept(typed));
 		return questions(given, step(this.advisor.questionnaire(), typed), typed, model);
@@ -105,12 +114,12 @@ class WizardController {
 			HttpServletResponse response) {
 		Questionnaire questionnaire = this.advisor.questionnaire();
 		GivenAnswers given = GivenAnswers.of(questionnaire, AssumptionForm.without(query));
-		SoFar soFar = soFar(given, query, Recommendation::withoutAlternatives, model);
-		Recommendation now = soFar.recommendation();
+		Draft soFar = soFar(given, query, Recommendation::withoutAlternatives, model);
+		
 		LiveRequest.before(questionnaire, shown)
 			.map((before) -> GivenAnswers.parameters(shown).filter(WizardController::isFresh).isPresent()
 					&& given.answers().derive() == Derive.ALL ? GivenAnswers.of(questionnaire, FRESH) : before)
-			.ifPresent((before) -> changed(before, given, now, model));
+			.ifPresent((before) -> changed(before, soFar, model));
 		LiveRequest.vary(response);
 		LiveRequest.address(response, shown, link(given, step(questionnaire, query), soFar.assumptions()));
 		model.addAttribute("lines",
@@ -126,13 +135,14 @@ class WizardController {
 		return "questions :: live";
 	}
 
-	private void changed(GivenAnswers before, GivenAnswers given, Recommendation now, Model model) {
-		Consequence.between(consult(before).evaluation(), now.evaluation()).ifPresent((consequence) -> {
+	private void changed(GivenAnswers before, Draft now, Model model) {
+Recommendation then = this.advisor.assuming(this.advisor.consult(before.onPage(), before.built()), now.assumptions().typed());
+		Consequence.between(then.evaluation(), now.recommendation().evaluation()).ifPresent((consequence) -> {
 			model.addAttribute("consequence", consequence);
 			List<FileChange> files = consequence.files();
 			// Don't list every file as new if there were no files before.
 			if (files.stream().anyMatch((file) -> file.presence() == FileChange.Presence.CHANGED)) {
-				model.addAttribute("changedFiles", ChangedFiles.of(files, before.forFiles(), given.forFiles()));
+				model.addAttribute("changedFiles", ChangedFiles.of(files, before.forFiles(), now.forFiles()));
 			}
 		});
 	}
@@ -144,7 +154,7 @@ class WizardController {
 			// Only assumptions need a plan to find the shortest link.
 			return "redirect:" + GivenAnswers.link("/advice", given.carried());
 		}
-		SoFar soFar = soFar(given, query, UnaryOperator.identity(), model);
+		Draft soFar = soFar(given, query, UnaryOperator.identity(), model);
 		AssumptionForm assumptions = soFar.assumptions();
 		if (!assumptions.wrong().isEmpty()) {
 			response.setStatus(HttpStatus.BAD_REQUEST.value());
@@ -152,8 +162,7 @@ class WizardController {
 		else if (!(given.canonical() && assumptions.canonical()) && given.replaced().isEmpty()) {
 			return "redirect:" + GivenAnswers.link("/advice", all(given, assumptions));
 		}
-		model.addAttribute("form", InventoryForm.empty(soFar.recommendation().plan()));
-		model.addAttribute("examples", true);
+		
 		if (given.hasEarlierDefaults()) {
 			Map<String, String> today = all(given, assumptions);
 			today.put(Derive.KEY, Derive.ALL.id());
@@ -174,8 +183,7 @@ class WizardController {
 	@PostMapping(path = "/advice/details", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
 	String detailsWithHosts(@RequestParam MultiValueMap<String, String> typed, Model model,
 			HttpServletResponse response) {
-		adviceAgain(typed, model, response);
-		model.addAttribute("resendTo", "/advice/details");
+		remember(response); AdvicePage.posted("/advice/details", model); this.page.fill(this.drafts.ofForm(typed), UnaryOperator.identity(), model);
 		return "advice-details";
 	}
 
@@ -183,47 +191,41 @@ class WizardController {
 	 * Allows private caching, because Firefox clears the form when the user goes back to
 	 * a no-store page.
 	 */
-	private static void remember(HttpServletResponse response) {
+	static void remember(HttpServletResponse response) {
 		response.setHeader(HttpHeaders.CACHE_CONTROL, "no-cache, private");
 	}
 
 	/**
-	 * Shows the recommendation for an earlier report. The report's names and addresses
-	 * are sent by POST to keep them out of links.
+	 * Shows the recommendation for typed hosts, unless their form needs attention.
 	 */
 	@PostMapping(path = "/advice", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
 	String adviceAgain(@RequestParam MultiValueMap<String, String> typed, Model model, HttpServletResponse response) {
 		remember(response);
-		return this.page.show(GivenAnswers.among(this.advisor.questionnaire(), typed), typed, model);
+		Draft draft = this.drafts.ofForm(typed);
+if (this.hosts.needsLook(draft)) { return this.hosts.show(draft, model); }
+if (typed.containsKey(TO_LINK) && draft.fitsInLink() && draft.isReady()) { return "redirect:" + GivenAnswers.link("/advice", draft.parameters()); }
+AdvicePage.posted("/advice", model);
+this.page.fill(draft, UnaryOperator.identity(), model);
+model.addAttribute("carriedOver", CarriedOver.in(draft));
+return "advice";
 	}
 
-	/** Draws the hosts while the user types. */
-	@PostMapping(path = "/hosts/drawing", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	String drawing(@RequestParam MultiValueMap<String, String> typed, Model model) {
-		ClusterPlan plan = consult(GivenAnswers.among(this.advisor.questionnaire(), typed)).plan();
-		if (plan == null) {
-			throw new ResponseStatusException(HttpStatus.BAD_REQUEST);
-		}
-		model.addAttribute("drawing", SheetDrawing.of(HostSheet.read(typed), plan.shape()));
-		return "hosts :: sketch";
-	}
+	
 
-	private SoFar soFar(GivenAnswers given, MultiValueMap<String, String> query, UnaryOperator<Recommendation> part,
-			Model model) {
-		Recommendation recommendation = consult(given);
-		AssumptionForm assumptions = this.page.fill(given, recommendation, query, part, model);
-		model.addAttribute("summary", recommendation.summary());
-		model.addAttribute("fit", Fit.of(query.getFirst(FactsCode.PARAMETER), recommendation));
-		return new SoFar(recommendation, assumptions);
-	}
+private Draft soFar(GivenAnswers given, MultiValueMap<String, String> query, UnaryOperator<Recommendation> part, Model model) {
+Draft draft = this.drafts.ofLink(given, query);
+Recommendation recommendation = draft.recommendation();
+this.page.fill(draft, part, model);
+// Rendered on demand, because only the side panel shows it.
+Supplier<List<ChangedFiles.Line>> config = () -> ChangedFiles.unchanged(recommendation, given.forFiles());
+model.addAttribute("config", config);
+model.addAttribute("summary", recommendation.summary());
+model.addAttribute("fit", Fit.of(query.getFirst(FactsCode.PARAMETER), recommendation));
+return draft; }
 
-	private Recommendation consult(GivenAnswers given) {
-		return this.advisor.consult(given.onPage(), given.built());
-	}
 
-	private record SoFar(Recommendation recommendation, AssumptionForm assumptions) {
 
-	}
+
 
 	private static Map<String, String> all(GivenAnswers given, AssumptionForm assumptions) {
 		Map<String, String> all = new LinkedHashMap<>(given.carried());

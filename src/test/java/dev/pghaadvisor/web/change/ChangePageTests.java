@@ -1,8 +1,10 @@
 package dev.pghaadvisor.web.change;
 
+import java.io.IOException;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +33,7 @@ class ChangePageTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			do=add-host&name=db4&address=192.0.2.14 | 200 | Add db4 to main
 			do=add-host&name=db4&address=192.0.2.314 | 400 | value="192.0.2.314"
+			do=add-host&name=db4&address=192.0.2.13 | 400 | already used in host 3 (address)
 			do=remove-host&host=pg3 | 400 | no other host is free
 			do=settings&postgresqlSettings=work_mem = 9MB | 200 | Change work_mem in main
 			do=backups&backups=host&backupHostName=vault&backupHostAddress=192.0.2.41 | 200 | Add backups to main
@@ -42,7 +45,7 @@ class ChangePageTests {
 			do=edit&edited=<b>: [ | 400 | &lt;b&gt;: [
 			""")
 	void anActionShowsItsPreviewOrKeepsWhatWasTyped(String fields, int status, String text) {
-		assertThat(post(fields)).hasStatus(status).bodyText().contains(text);
+		assertThat(post(fields)).hasStatus(status).bodyText().contains(text).doesNotContain("hosts[3]", "postgresqlSettings work_mem");
 	}
 
 	@Test
@@ -64,7 +67,31 @@ class ChangePageTests {
 			.contains("Move main to the full design");
 	}
 
-	private MvcTestResult post(String fields) {
+	@ParameterizedTest
+@CsvSource(delimiter = '|', textBlock = """
+			do=settings&postgresqlSettings=work_mem = 9MB | systemctl reload patroni | --pending
+			do=settings&postgresqlSettings=max_connections = 800 | 500 → 800.*edit-config.*role replica.*role leader | unsafe
+			do=settings&postgresqlSettings=max_connections = 80 | role leader.*role replica | unsafe
+			do=add-host&name=db4&address=192.0.2.14 | on the new host only.*nft -f | root@192.0.2.14
+			do=full | unsafe by hand | ssh root
+			do=pooler&pooler=session | unsafe by hand | ssh root
+			""")
+void configsOnlyGetADiffAndManualCommandsUnlessThatIsUnsafe(String fields, String pattern, String absent) {
+assertThat(post("files=configs&" + fields)).bodyText().containsPattern("(?s)" + pattern).contains("+++ new/hosts/pg1/").doesNotContain(absent, "ansible-playbook"); }
+
+@Test
+void aSmallZipStaysSmallWhenItIsChanged() throws IOException {
+Map<String, String> first = Forms.unzipped(this.mvc.get().uri("/advice/bundle.zip?criticality=lab&files=configs").exchange().getResponse().getContentAsByteArray());
+String running = first.get("answers.yaml");
+Map<String, String> next = Forms.unzipped(Forms.post(this.mvc, "/change", "running", running, "download", "yes", "wanted", running.replace("inventory:", "inventory:\n  postgresqlSettings: {work_mem: 9MB}")).getResponse().getContentAsByteArray());
+assertThat(next.remove("CHANGE.txt")).contains("+    work_mem: \"9MB\"", "systemctl reload patroni");
+assertThat(next).containsOnlyKeys(first.keySet()); }
+
+@Test
+void anotherLanguageKeepsThePreview() {
+assertThat(post("do=full")).bodyText().containsPattern("(?s)formaction=\"/change\".*id=\"hosts\"((?!</form>).)*name=\"wanted\""); }
+
+private MvcTestResult post(String fields) {
 		var request = this.mvc.post()
 			.uri("/change")
 			.contentType(MediaType.APPLICATION_FORM_URLENCODED)

@@ -31,7 +31,7 @@ class LanguagePagesTests {
 	@Test
 	void usesTheBrowserLanguageUntilTheUserChoosesAnother() {
 		assertThat(this.mvc.get().uri("/advice").header(HttpHeaders.ACCEPT_LANGUAGE, "de")).bodyText()
-			.contains("Bauen Sie das volle Design: 3 Hosts", "lang=\"en\"", ">English</a>");
+			.contains("Bauen Sie das vollständige Design: 3 Hosts", "lang=\"en\"", ">English</a>");
 		assertThat(this.mvc.get()
 			.uri("/advice")
 			.header(HttpHeaders.ACCEPT_LANGUAGE, "de")
@@ -100,7 +100,7 @@ class LanguagePagesTests {
 	void switchingLanguageKeepsTheInputInAFormWithErrors() {
 		assertThat(Forms.create(this.mvc, "cluster", "Orders!", "addresses", "example")).hasStatus(400)
 			.bodyText()
-			.containsPattern("<button [^>]*form=\"hosts\" formaction=\"/advice\" name=\"language\" value=\"de\"");
+			.containsPattern("<button [^>]*form=\"hosts\" formaction=\"/advice/hosts\"[^>]*>Deutsch");
 		MvcTestResult german = this.mvc.post()
 			.uri("/advice")
 			.contentType(MediaType.APPLICATION_FORM_URLENCODED)

@@ -7,9 +7,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
+import dev.pghaadvisor.plan.inventory.InventoryField;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
@@ -28,7 +33,7 @@ class PlainPagesTests {
 
 	private static final List<String> PAGES = List.of("/", "/advisor", "/advisor?step=sla",
 			"/advisor?step=read-scaling", "/advisor?step=failure-tolerance", "/advisor?step=environment", "/advice",
-			"/advice?criticality=revenue", "/advice?hosts=two", "/advice/details", "/rules", "/evidence", "/api",
+			"/advice?criticality=revenue", "/advice?hosts=two", "/advice/details", "/advice/hosts", "/rules", "/evidence", "/api",
 			"/compare", "/deleted");
 
 	@Autowired
@@ -46,5 +51,13 @@ class PlainPagesTests {
 		Files.write(Path.of("target", "not-plain-english.txt"), faults);
 		assertThat(faults).isEmpty();
 	}
+
+@ParameterizedTest
+@ValueSource(strings = { "/advisor", "/advice?derive=all", "/advice?sites=two&derive=all", "/advice?platform=rhel-9", "/advice?network=aws", "/advice/hosts", "/evidence" })
+void pagesNameNoFieldOrSizeByItsId(String page) throws IOException {
+String text = NO_PROSE.matcher(this.mvc.get().uri(page).exchange().getResponse().getContentAsString()).replaceAll(" ").replaceAll("<[^>]*>", " ");
+String fields = InventoryFields.ofCluster().stream().map(InventoryField::id).filter((id) -> id.matches(".*[A-Z].*")).collect(Collectors.joining("|"));
+assertThat(text).isNotBlank();
+assertThat(Pattern.compile("\\b(" + fields + "|(?<!-)(simple|full)-[0-9]w?|EL)\\b.{0,40}").matcher(text).results().map((found) -> found.group())).isEmpty(); }
 
 }

@@ -34,8 +34,8 @@ class AdvicePageTests {
 	void eachSuggestedChangeLinksToItsAdviceAndEachReasonToItsRule() {
 		assertThat(this.mvc.get().uri("/advice?criticality=internal")).bodyText()
 			.containsPattern(
-					"href=\"/advice\\?[a-z=&;0-9.-]*criticality=internal[^\"]*\"[^>]*>you read from replicas</a>")
-			.contains("href=\"/rules?criticality=internal#internal-favours-simple\"");
+					"href=\"/advice\\?[a-z=&;0-9.-]*criticality=internal[^\"]*\"[^>]*>you read from replicas</a>");
+assertThat(this.mvc.get().uri("/advice/details?criticality=internal")).bodyText().contains("href=\"/rules?criticality=internal#internal-favours-simple\"");
 	}
 
 	@Test
@@ -47,24 +47,24 @@ class AdvicePageTests {
 
 	@Test
 	void offersTheSmallZipAndSaysWhatItLacks() {
-		assertThat(this.mvc.get().uri("/advice?sites=two&derive=all")).bodyText()
-			.containsSubsequence("files=configs\"", "id=\"small-zip\"", "The files have no standby for another site.");
-		assertThat(this.mvc.get().uri("/advice?hosts=two")).bodyText()
+		assertThat(this.mvc.get().uri("/advice/hosts?sites=two&derive=all")).bodyText()
+			.containsSubsequence("zip-configs\"", "id=\"small-zip\"", "The files have no standby for another site.");
+		assertThat(this.mvc.get().uri("/advice/hosts?hosts=two")).bodyText()
 			.contains("Two servers need the full bundle.")
-			.doesNotContain("files=configs");
+			.doesNotContain("zip-configs");
 	}
 
 	@Test
 	void missingAnswersAreMarkedAsAssumed() {
-		assertThat(this.mvc.get().uri("/advice")).bodyText().contains("(default)");
-		assertThat(this.mvc.get().uri("/advice?criticality=revenue")).bodyText()
+		assertThat(this.mvc.get().uri("/advice/details")).bodyText().contains("(default)");
+		assertThat(this.mvc.get().uri("/advice/details?criticality=revenue")).bodyText()
 			.containsPattern("Based on: <span>[^<]*Earns revenue[^<]*</span>");
 	}
 
 	@Test
 	void blockedAdviceShowsFixesFirstAndNoWeights() {
 		assertThat(this.mvc.get().uri("/advice?host-failures=two&hosts=two")).bodyText()
-			.containsPattern("<p class=\"actions\">\\s*<a role=\"button\" href=\"/advisor[^\"]*\">Change the answers")
+			.containsSubsequence("Change the answers", "What would change it", "id=\"share\"")
 			.doesNotContain("favour simple", "favour full");
 	}
 
@@ -108,13 +108,13 @@ class AdvicePageTests {
 
 	@Test
 	void showsTheVipFieldOnlyIfTheDesignUsesAVip() {
-		assertThat(this.mvc.get().uri("/advice")).bodyText().contains("name=\"vip\"");
-		assertThat(this.mvc.get().uri("/advice?network=aws")).bodyText()
+		assertThat(this.mvc.get().uri("/advice/hosts")).bodyText().contains("name=\"vip\"");
+		assertThat(this.mvc.get().uri("/advice/hosts?network=aws")).bodyText()
 			.contains("name=\"cluster\"")
 			.contains("name=\"probeIntervalSeconds\"", "name=\"probeThreshold\"", "name=\"balancerCidrs\"",
 					"subnets that the load balancer sends probes from")
 			.doesNotContain("name=\"vip\"", "name=\"virtualRouterId\"");
-		assertThat(this.mvc.get().uri("/advice")).bodyText().doesNotContain("name=\"probe", "name=\"balancer");
+		assertThat(this.mvc.get().uri("/advice/hosts")).bodyText().doesNotContain("name=\"probe", "name=\"balancer");
 	}
 
 	@Test
@@ -127,7 +127,7 @@ class AdvicePageTests {
 	@Test
 	void linksToItsDetailsInsteadOfSendingThem() {
 		MvcTestResult page = this.mvc.get().uri("/advice?derive=all").exchange();
-		assertThat(page.getResponse().getContentAsByteArray().length).isLessThan(85_000);
+		assertThat(page.getResponse().getContentAsByteArray().length).isLessThan(55_000);
 		MvcTestResult details = this.mvc.get().uri("/advice/details?derive=all").exchange();
 		for (String anchor : List.of("failures", "sizes", "ports", "settings", "answers")) {
 			assertThat(page).bodyText().contains("id=\"" + anchor + "\"", "/advice/details?derive=all#" + anchor);
@@ -178,7 +178,7 @@ class AdvicePageTests {
 			.contains("Meets 6 of 6")
 			.doesNotContain("Missed");
 		assertThat(this.mvc.get().uri("/advice?derive=all&assume-disk-full=2")).bodyText()
-			.containsPattern("To meet it, answer:</span>\\s*<a href=\"[^\"]*assume-disk-full=2\"");
+			.containsPattern("<a class=\"fix\" href=\"[^\"]*assume-disk-full=2\"");
 	}
 
 	@Test

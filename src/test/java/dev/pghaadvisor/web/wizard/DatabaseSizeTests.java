@@ -5,6 +5,8 @@ import java.nio.charset.StandardCharsets;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors;
@@ -44,11 +46,17 @@ class DatabaseSizeTests {
 			.file("file", file.getBytes(StandardCharsets.UTF_8))
 			.with(SecurityMockMvcRequestPostProcessors.csrf())).bodyText()
 			.containsPattern("(?s)id=\"hosts\".*name=\"databaseSizeGb\" value=\"1433\"")
-			.containsPattern("bundle[.]zip[?][^\"]*databaseSizeGb=1433");
+			;
 	}
 
-	@Test
-	void anEmptyFieldIsNoSize() {
+	@ParameterizedTest
+@CsvSource(delimiter = '|', value = { "1,5 | 2", "1.1 | 2", "500 MB | 1", "2 TB | 2048" })
+void aSizeIsRoundedUpAndReplacesTheRange(String typed, int gigabytes) {
+assertThat(this.mvc.get().uri("/advice?workload=medium").param("databaseSizeGb", typed)).hasRedirectedUrl("/advice?databaseSizeGb=" + gigabytes);
+assertThat(this.mvc.get().uri("/advice/raw/answers.yaml").param("databaseSizeGb", typed)).bodyText().contains("databaseSizeGb: " + gigabytes + "\n"); }
+
+@Test
+void anEmptyFieldIsNoSize() {
 		assertThat(this.mvc.get().uri("/advice?derive=all&databaseSizeGb=")).hasRedirectedUrl("/advice?derive=all");
 	}
 

@@ -75,7 +75,7 @@ class SafeDefaultsTests {
 
 	@Test
 	void aDerivedAnswerIsShownAsAssumedAndNeverDecidesTheDesign() {
-		assertThat(this.mvc.get().uri("/advice?criticality=internal&derive=all")).bodyText()
+		assertThat(this.mvc.get().uri(Forms.create(this.mvc, "criticality", "internal", "derive", "all").getResponse().getHeader(HttpHeaders.LOCATION))).bodyText()
 			.contains("Limit: 3600 s (assumed)")
 			.containsSubsequence("You answered:", "We assumed:", "RTO: An hour")
 			.doesNotContainPattern("You answered:.*RTO: An hour");
@@ -110,8 +110,8 @@ class SafeDefaultsTests {
 	@Test
 	void aPageItsFormAndItsFilesUseTheSameHardware() {
 		assertThat(this.mvc.get().uri("/advice?workload=large")).bodyText()
-			.contains("needs 64 GB of RAM", "name=\"databaseMemoryGb\" value=\"64\"",
-					"/advice/bundle.zip?workload=large&amp;derive=hardware");
+			.contains("64 GB of RAM", "name=\"derive\" value=\"hardware\"");
+assertThat(this.mvc.get().uri("/advice/hosts?workload=large")).bodyText().contains("name=\"databaseMemoryGb\" value=\"\" placeholder=\"64\"");
 		assertThat(answersFile("workload=large&derive=hardware")).contains("databaseMemoryGb: 64", "backups: none");
 	}
 
@@ -126,7 +126,7 @@ class SafeDefaultsTests {
 			.getHeader(HttpHeaders.LOCATION);
 		assertThat(this.mvc.get().uri(report)).bodyText()
 			.containsSubsequence("id=\"verdict\"", "<details class=\"grave\">", "You have no backups",
-					"class=\"drawing\"");
+					"id=\"why-this\"");
 		assertThat(this.mvc.get().uri(report + "/bundle.zip")).hasStatusOk();
 	}
 

@@ -32,13 +32,13 @@ class ShortWizardTests {
 	private Advisor advisor;
 
 	@Test
-	void twelveQuestionsAreOpenUnderFiveTopics() {
+	void everyQuestionThatDecidesTheDesignIsOpenUnderFiveTopics() {
 		List<Prompt> prompts = this.advisor.questionnaire().prompts();
 
 		assertThat(prompts).filteredOn((prompt) -> prompt.isAt(Prompt.Place.FIRST))
 			.extracting(Prompt::question)
-			.containsExactly("criticality", "workload", "existing-data", "availability", "rpo", "read-scaling", "sites",
-					"failover-errors", "hosts", "network", "platform", "team");
+			.containsExactly("criticality", "workload", "existing-data", "availability", "rpo", "read-scaling", "drivers", "routing", "sites", "failover-errors", "host-failures", "hosts", "network", "load-balancer", "platform", "team")
+.containsAll(this.advisor.ruleBook().rules().stream().filter((rule) -> rule.effects().stream().anyMatch((effect) -> effect.side().isPresent())).flatMap((rule) -> rule.when().keySet().stream()).toList());
 		assertThat(prompts).filteredOn((prompt) -> prompt.isAt(Prompt.Place.FOLLOW_UP))
 			.noneMatch((prompt) -> prompt.label().isEmpty());
 		assertThat(this.mvc.get().uri("/advisor")).bodyText()

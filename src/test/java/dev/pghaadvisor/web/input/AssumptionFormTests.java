@@ -1,4 +1,4 @@
-package dev.pghaadvisor.web.wizard;
+package dev.pghaadvisor.web.input;
 
 import java.util.Map;
 

@@ -2,6 +2,7 @@ package dev.pghaadvisor.web.change;
 
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -10,6 +11,7 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.bundle.AnswersFile;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.report.ClusterChange;
 import dev.pghaadvisor.report.change.Changes;
 import dev.pghaadvisor.report.change.Installed;
@@ -17,6 +19,7 @@ import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.request.Continuation;
+import dev.pghaadvisor.web.input.CarriedOver;
 import dev.pghaadvisor.web.input.TypedInventory;
 
 import org.springframework.http.HttpStatus;
@@ -26,11 +29,13 @@ import org.springframework.web.server.ResponseStatusException;
  * A change that the user is putting together. The form carries both sides as text, so the
  * server keeps nothing.
  */
-record Draft(ClusterPlan running, Recommendation wanted) {
+record PendingChange(ClusterPlan running, Recommendation wanted) {
 
-	static Draft of(Advisor advisor, ClusterRequest request) {
-		Recommendation recommendation = consult(advisor, request);
-		return new Draft(Objects.requireNonNull(recommendation.plan()), recommendation);
+	static PendingChange of(Advisor advisor, ClusterRequest request) { return of(advisor, request, request.files()); }
+
+static PendingChange of(Advisor advisor, ClusterRequest request, BundleKind files) {
+		Recommendation recommendation = consult(advisor, request, files);
+		return new PendingChange(Objects.requireNonNull(recommendation.plan()), recommendation);
 	}
 
 	/**
@@ -47,16 +52,16 @@ record Draft(ClusterPlan running, Recommendation wanted) {
 		return AnswersYaml.read(AnswersYaml.NAME, bytes).request();
 	}
 
-	Draft with(Advisor advisor, ClusterRequest request) {
-		return new Draft(this.running, consult(advisor, Continuation.of(request, advisor.ruleBook(), this.running)));
+	PendingChange with(Advisor advisor, ClusterRequest request) {
+		return new PendingChange(this.running, consult(advisor, Continuation.of(request, advisor.ruleBook(), this.running), this.running.shape().platform().kind()));
 	}
 
-	private static Recommendation consult(Advisor advisor, ClusterRequest request) {
+	private static Recommendation consult(Advisor advisor, ClusterRequest request, BundleKind files) {
 		Recommendation recommendation = Advised.of(advisor, request).recommendation();
 		if (!recommendation.hasBundle()) {
 			throw new IllegalArgumentException(recommendation.blockedBecause());
 		}
-		return recommendation;
+		return advisor.withFiles(recommendation, files);
 	}
 
 	ClusterPlan plan() {
@@ -82,6 +87,7 @@ record Draft(ClusterPlan running, Recommendation wanted) {
 	public Map<String, String> unbuilt() {
 		Map<String, String> fields = new LinkedHashMap<>(this.wanted.settled());
 		fields.putAll(TypedInventory.fields(Built.forgotten(plan().record())));
+fields.put(CarriedOver.FIELD, CarriedOver.names(this.wanted.advice().answers().questionnaire(), List.of()));
 		return fields;
 	}
 

@@ -1,4 +1,4 @@
-package dev.pghaadvisor.web.wizard;
+package dev.pghaadvisor.web.input;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assumptions;
 import dev.pghaadvisor.forecast.Event;
 import dev.pghaadvisor.forecast.TypedAssumptions;
@@ -28,7 +30,7 @@ import org.springframework.util.MultiValueMap;
  * @param typed the user's valid numbers that differ from the defaults
  * @param canonical whether the query string is minimal
  */
-record AssumptionForm(List<Group> groups, Map<String, String> carried, TypedAssumptions typed, boolean canonical) {
+public record AssumptionForm(List<Group> groups, Map<String, String> carried, TypedAssumptions typed, boolean canonical) {
 
 	private static final String PREFIX = "assume-";
 
@@ -45,7 +47,7 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, TypedAssu
 
 	}
 
-	static AssumptionForm of(@Nullable ClusterPlan plan, MultiValueMap<String, String> query) {
+	public static AssumptionForm of(@Nullable ClusterPlan plan, MultiValueMap<String, String> query) {
 		Reader reader = new Reader(query);
 		if (plan == null) {
 			return new AssumptionForm(List.of(), reader.raw(), TypedAssumptions.NONE, true);
@@ -70,8 +72,12 @@ record AssumptionForm(List<Group> groups, Map<String, String> carried, TypedAssu
 		return new AssumptionForm(groups, reader.carried, new TypedAssumptions(perYear, minutes), reader.canonical);
 	}
 
-	/** A link's parameters without the assumptions. */
-	static MultiValueMap<String, String> without(MultiValueMap<String, String> query) {
+	/** Judges a cluster with the assumptions among the parameters. */
+public static Recommendation applied(Advisor advisor, Recommendation recommendation, MultiValueMap<String, String> query) {
+return advisor.assuming(recommendation, of(recommendation.plan(), query).typed()); }
+
+/** A link's parameters without the assumptions. */
+	public static MultiValueMap<String, String> without(MultiValueMap<String, String> query) {
 		MultiValueMap<String, String> rest = new LinkedMultiValueMap<>(query);
 		rest.keySet().removeAll(names());
 		return rest;

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.web.input;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -7,6 +8,7 @@ import java.util.Objects;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.rules.Design;
 
@@ -54,6 +56,13 @@ return fields; }
 private Map<String, String> ownFields() {
 ClusterPlan plan = this.recommendation.plan();
 return (plan == null || this.table.fields().isEmpty()) ? TypedInventory.kept(this.table.fields()) : new EnteredFields(sheet(plan)).all(); }
+
+/** The answers for the wizard, whose suggestions must be those that the cluster got. */
+public GivenAnswers suggested() {
+Answers answers = this.given.answers();
+Map<String, String> chosen = new HashMap<>(this.recommendation.advice().answers().options());
+chosen.keySet().removeIf((question) -> !answers.questionnaire().prompt(question).follows(answers));
+return new GivenAnswers(answers.adjusted(chosen), this.given.built(), this.given.replaced(), this.given.canonical()); }
 
 /** The hosts as the form shows them. */
 public HostSheet sheet(ClusterPlan plan) {

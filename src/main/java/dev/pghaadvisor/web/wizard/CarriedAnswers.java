@@ -5,6 +5,7 @@ import java.util.Map;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.questionnaire.Questionnaire;
+import dev.pghaadvisor.web.input.AssumptionForm;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

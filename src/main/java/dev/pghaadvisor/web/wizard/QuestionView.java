@@ -64,7 +64,7 @@ record QuestionView(Prompt prompt, GivenAnswers given) {
 
 	/** The option that applies if the user leaves the answer to the advisor. */
 	public Option suggested() {
-		return question().option(this.prompt.derived(this.given.answers()));
+		return follows() ? option() : question().option(this.prompt.derived(this.given.answers()));
 	}
 
 	public boolean follows() {

@@ -90,15 +90,15 @@ WizardController(Advisor advisor, AdvicePage page, Drafts drafts, HostsPage host
 	}
 
 	private String questions(GivenAnswers given, String step, MultiValueMap<String, String> query, Model model) {
-		AssumptionForm assumptions = soFar(given, query, Recommendation::withoutAlternatives, model).assumptions();
+		Draft soFar = soFar(given, query, Recommendation::withoutAlternatives, model); GivenAnswers suggested = soFar.suggested();
 		model.addAttribute("sections", this.advisor.questionnaire().sections());
 		model.addAttribute("step", step);
 		model.addAttribute("typedSize", query.getFirst(StatedSize.FIELD));
 		model.addAttribute("deciding", this.advisor.deciding());
-		model.addAttribute("topics", Topic.all(given));
+		model.addAttribute("topics", Topic.all(suggested));
 		model.addAttribute("views",
-				QuestionView.all(given).collect(Collectors.toMap((view) -> view.question().id(), (view) -> view)));
-		model.addAttribute("others", others(given, step, assumptions));
+				QuestionView.all(suggested).collect(Collectors.toMap((view) -> view.question().id(), (view) -> view)));
+		model.addAttribute("others", others(given, step, soFar.assumptions()));
 		return "advisor";
 	}
 
@@ -122,13 +122,13 @@ WizardController(Advisor advisor, AdvicePage page, Drafts drafts, HostsPage host
 			.ifPresent((before) -> changed(before, soFar, model));
 		LiveRequest.vary(response);
 		LiveRequest.address(response, shown, link(given, step(questionnaire, query), soFar.assumptions()));
-		model.addAttribute("lines",
-				QuestionView.all(given)
+		GivenAnswers suggested = soFar.suggested(); model.addAttribute("lines",
+				QuestionView.all(suggested)
 					.filter((view) -> step(questionnaire, query).isEmpty()
 							&& (view.prompt().isAt(Prompt.Place.FOLLOW_UP) || view.prompt().isAt(Prompt.Place.DETAIL)))
 					.toList());
 		model.addAttribute("suggestions",
-				QuestionView.all(given)
+				QuestionView.all(suggested)
 					.filter((view) -> !view.origin().isEmpty()
 							&& !(step(questionnaire, query).isEmpty() && view.prompt().isAt(Prompt.Place.HOSTS)))
 					.toList());

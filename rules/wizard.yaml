@@ -8,7 +8,7 @@
 - question: write-load
   label: Write load
   derive: { from: workload, note: from the database's size, options: { small: low } }
-- { question: work, place: hosts, label: Queries }
+- { question: work, label: Queries }
 - question: connections
   place: hosts
   label: Connections
@@ -108,6 +108,7 @@
     cases:
       - { when: { criticality: [internal, business, revenue, mission-critical], network: [aws] }, then: s3 }
       - { when: { criticality: [internal, business, revenue, mission-critical], hosts: [two-and-witness], sites: [one, three], etcd: [none] }, then: witness }
+- { question: etcd, place: follow-up, label: Existing etcd, open: { hosts: [two] } }
 - { question: network, place: first }
 - { question: load-balancer, place: first, label: Existing load balancer }
 - { question: platform, place: first }
@@ -115,7 +116,6 @@
 - question: monitoring
   label: Monitoring
   derive: { from: criticality, note: from what an outage costs, options: { business: prometheus, revenue: prometheus, mission-critical: prometheus } }
-- { question: etcd, label: Existing etcd, open: { hosts: [two] } }
 - { question: postgresql, label: PostgreSQL version }
 - { question: packages, label: Packages }
 

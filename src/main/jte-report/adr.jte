@@ -22,6 +22,10 @@
 - ${text(reason)}
 @endfor
 @template.haproxy(view = view)
+@for(var gain : view.decision().gains())
+
+${text(gain.english())}
+@endfor
 @template.decision(view = view)
 
 ## Consequences

@@ -6,10 +6,6 @@
 
 ${text(view.decision().fewerHosts().line())}
 @endif
-@for(var gain : view.decision().gains())
-
-${text(gain.english())}
-@endfor
 
 ## ${view.decision().score()}
 

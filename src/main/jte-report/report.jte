@@ -3,6 +3,10 @@
 @param ReportView view
 !{var brief = view.brief();}
 # ${text(view.headline())}
+@for(var gain : view.decision().gains())
+
+${text(gain.english())}
+@endfor
 
 @template.haproxy(view = view)
 

@@ -43,7 +43,7 @@ class EarlierReleaseTests {
 			.with(SecurityMockMvcRequestPostProcessors.csrf())
 			.exchange()).hasStatusOk()
 			.bodyText()
-			.contains("name=\"encryption\" value=\"plain\"", "This file comes from an earlier release")
+			.contains("<option value=\"plain\" selected", "This file comes from an earlier release")
 			.doesNotContain("is invalid", "are invalid");
 	}
 

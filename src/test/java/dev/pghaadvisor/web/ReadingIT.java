@@ -67,13 +67,13 @@ cases.forEach((name, answers) -> {
 	}
 
 	@Test
-	void readersGetTheAnswerFirstAndTheAuthorGetsTheFilesFirst() {
+	void readersGetTheAnswerFirstAndTheAuthorGetsTheLinkFirst() {
 		Page author = open(desktop());
 		author.navigate("/advice/hosts");
 		author.evaluate("() => document.querySelector('[name=madeBy]').value = 'Platform team'");
 		create(author);
 		author.waitForURL("**/r/*");
-		assertThat(author.innerText("main")).startsWith("Download the files");
+		assertThat(author.innerText("main")).startsWith("Share this link");
 		Page reader = open(desktop());
 		reader.navigate(author.url());
 		assertThat(reader.innerText("main"))

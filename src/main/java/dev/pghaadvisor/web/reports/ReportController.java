@@ -9,6 +9,7 @@ import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
 import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.questionnaire.Derive;
@@ -89,7 +90,8 @@ class ReportController {
 		model.addAttribute("mine", deletion != null);
 		model.addAttribute("again", again(report));
 		if (report.inventory() != null) {
-			model.addAttribute("running", JsonMapper.shared()
+			model.addAttribute("subnets", report.inventory().get(InventoryFields.APPLICATION_CIDRS.id()));
+model.addAttribute("running", JsonMapper.shared()
 				.writeValueAsString(new TreeMap<>(
 						Map.of("answers", answers(report), "inventory", withLayout(report.inventory(), report), FilesParameter.NAME, report.kind().id()))));
 		}

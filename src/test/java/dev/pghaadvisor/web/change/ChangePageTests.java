@@ -45,7 +45,7 @@ class ChangePageTests {
 			do=edit&edited=<b>: [ | 400 | &lt;b&gt;: [
 			""")
 	void anActionShowsItsPreviewOrKeepsWhatWasTyped(String fields, int status, String text) {
-		assertThat(post(fields)).hasStatus(status).bodyText().contains(text).doesNotContain("hosts[3]", "postgresqlSettings work_mem");
+		assertThat(post(fields)).hasStatus(status).bodyText().contains(text).doesNotContain(">hosts[3]", "postgresqlSettings work_mem");
 	}
 
 	@Test

@@ -27,7 +27,7 @@ class DatabaseSizeTests {
 			.hasRedirectedUrl("/advice?derive=all&databaseSizeGb=1536");
 		assertThat(this.mvc.get().uri("/advice?derive=all&databaseSizeGb=1536")).bodyText()
 			.contains("3072 GB for data", "name=\"databaseSizeGb\" value=\"1536\"")
-			.containsPattern("watchdog=softdog&amp;databaseSizeGb=1536");
+			.containsPattern("class=\"fix\" href=\"[^\"]*&amp;databaseSizeGb=1536");
 		String report = Forms.create(this.mvc, "derive", "all", "databaseSizeGb", "1536")
 			.getResponse()
 			.getHeader("Location");

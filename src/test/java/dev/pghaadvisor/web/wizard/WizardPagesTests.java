@@ -99,7 +99,7 @@ class WizardPagesTests {
 			.bodyText()
 			.contains("Keep the simple design: 3 hosts",
 					"href=\"/advice?read-scaling=now\">View that recommendation</a>")
-			.containsOnlyOnce("<form class=\"inventory\"");
+			.containsOnlyOnce("<form id=\"hosts\"");
 		assertThat(this.mvc.get().uri("/advice/raw/README.md?read-scaling=now&" + built)).hasStatusOk()
 			.bodyText()
 			.doesNotContain("HAProxy finds");

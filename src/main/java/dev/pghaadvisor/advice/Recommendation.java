@@ -50,9 +50,11 @@ public record Recommendation(Evaluation evaluation, Explanation explanation) {
 	}
 
 	/** Assesses a variant of the cluster with the same typed assumptions. */
-Assessment assess(ClusterPlan variant) { return Assessment.of(variant).assuming(Objects.requireNonNull(assessment()).typed()); }
+	Assessment assess(ClusterPlan variant) {
+		return Assessment.of(variant).assuming(Objects.requireNonNull(assessment()).typed());
+	}
 
-public boolean hasBundle() {
+	public boolean hasBundle() {
 		return plan() != null;
 	}
 

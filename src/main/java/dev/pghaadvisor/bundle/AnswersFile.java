@@ -24,8 +24,10 @@ public final class AnswersFile {
 		Map<String, Object> map = new LinkedHashMap<>();
 		map.put("answers", answers);
 		map.put("inventory", plan.record());
-		if (plan.shape().platform().smallZip()) { map.put("files", BundleKind.CONFIGS.id()); }
-map.put("rulesVersion", plan.advice().rulesVersion());
+		if (plan.shape().platform().smallZip()) {
+			map.put("files", BundleKind.CONFIGS.id());
+		}
+		map.put("rulesVersion", plan.advice().rulesVersion());
 		DumperOptions options = new DumperOptions();
 		options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
 		options.setLineBreak(DumperOptions.LineBreak.UNIX);

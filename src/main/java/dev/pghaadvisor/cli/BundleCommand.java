@@ -51,8 +51,9 @@ final class BundleCommand implements Runnable {
 					"In a folder, secrets/ and files that you edited are never overwritten." })
 	private @Nullable Path output;
 
-	@Option(names = "--files", paramLabel = "full|configs", description = {
-			"configs leaves out the playbooks and programs.", "The default is what the output folder or the answers.yaml has." })
+	@Option(names = "--files", paramLabel = "full|configs",
+			description = { "configs leaves out the playbooks and programs.",
+					"The default is what the output folder or the answers.yaml has." })
 	private @Nullable BundleKind files;
 
 	@Override
@@ -75,7 +76,7 @@ final class BundleCommand implements Runnable {
 		Advisor advisor = this.rules.advisor();
 		RunningFolder folder = (place != null && !this.notInstalled) ? RunningFolder.read(place, advisor) : null;
 		Advised asked = input.advise(advisor, (folder != null) ? folder.installed().plan() : null);
-Advised advised = asked.withFiles(advisor, kind(place, folder, asked.files()));
+		Advised advised = asked.withFiles(advisor, kind(place, folder, asked.files()));
 		ClusterPlan plan = Input.plan(advised);
 		ClusterChange change = (folder != null) ? Changes.between(advisor, folder.installed(), plan, true) : null;
 		if (change != null && !change.refusals().isEmpty()) {
@@ -115,8 +116,10 @@ Advised advised = asked.withFiles(advisor, kind(place, folder, asked.files()));
 	/**
 	 * A folder keeps its kind. Neither kind can take over the other's running cluster.
 	 */
-	private BundleKind kind(@Nullable Path place, @Nullable RunningFolder folder, BundleKind recorded) throws IOException {
-		BundleKind there = (place != null && Files.exists(place.resolve("SHA256SUMS"))) ? BundleOutput.kindIn(place) : recorded;
+	private BundleKind kind(@Nullable Path place, @Nullable RunningFolder folder, BundleKind recorded)
+			throws IOException {
+		BundleKind there = (place != null && Files.exists(place.resolve("SHA256SUMS"))) ? BundleOutput.kindIn(place)
+				: recorded;
 		if (this.files != null && this.files != there && folder != null
 				&& !folder.installed().plan().shape().platform().enterpriseLinux()) {
 			throw Refusal.notWritten(

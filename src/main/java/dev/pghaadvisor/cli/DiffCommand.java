@@ -47,11 +47,16 @@ final class DiffCommand implements Callable<Integer> {
 	public Integer call() {
 		Advisor advisor = this.rules.advisor();
 		Advised before = new Input(this.old).advise(advisor);
-ClusterChange change;
-try {
-ClusterPlan running = Input.plan(before.withFiles(advisor, before.files()));
-change = Changes.between(advisor, Installed.of(running), Input.plan(new Input(this.wanted).advise(advisor, running).withFiles(advisor, before.files())), false); }
-catch (SmallZip.RefusedException ex) { throw Refusal.notWritten(String.valueOf(ex.getMessage())); }
+		ClusterChange change;
+		try {
+			ClusterPlan running = Input.plan(before.withFiles(advisor, before.files()));
+			change = Changes.between(advisor, Installed.of(running),
+					Input.plan(new Input(this.wanted).advise(advisor, running).withFiles(advisor, before.files())),
+					false);
+		}
+		catch (SmallZip.RefusedException ex) {
+			throw Refusal.notWritten(String.valueOf(ex.getMessage()));
+		}
 		Objects.requireNonNull(this.spec)
 			.commandLine()
 			.getOut()

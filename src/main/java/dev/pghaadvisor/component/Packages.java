@@ -70,11 +70,10 @@ public final class Packages implements Component {
 	/** Warnings about a platform, for the report and the bundle. */
 	public static List<Finding> warnings(Platform platform) {
 		if (platform.enterpriseLinux()) {
-			return List.of(new Finding("config-files-only",
-					new Effect.Warn(Messages.text("platform.config-only"), Messages.text("platform.config-only.change"),
-							Harm.GRAVE, Map.of()),
-					Map.of(), "The lab can't run EL's packages or its SELinux policy, so there is no installer.",
-					List.of()));
+			return List.of(new Finding(
+					"config-files-only", new Effect.Warn(Messages.text("platform.config-only"),
+							Messages.text("platform.config-only.change"), Harm.GRAVE, Map.of()),
+					Map.of(), Messages.text("platform.config-only.because"), List.of()));
 		}
 		List<Finding> warnings = new ArrayList<>();
 		if (platform.smallZip()) {

@@ -27,28 +27,35 @@ public record ClusterChange(Message headline, List<ChangedValue> inputs, List<Ch
 		int switchovers, List<Message> actions, List<Message> clients, List<Message> verdicts, List<Message> warnings,
 		List<Message> refusals, List<Message> byHand, List<String> commands, String diff) {
 
-	public ClusterChange { diff = ReportView.orEmpty(diff);
+	public ClusterChange {
+		diff = ReportView.orEmpty(diff);
 		if (!refusals.isEmpty() && !commands.isEmpty()) {
 			throw new IllegalArgumentException("An impossible change has no commands");
 		}
 	}
 
 	/**
- * An input as the form names it (since schema 13).
- *
- * @param label empty for a PostgreSQL setting, which the list of settings shows
- * @param options the labels of the old and the new answer, or none for a typed value
- */
-public record FormWords(String label, List<String> options) { }
+	 * An input as the form names it (since schema 13).
+	 *
+	 * @param label empty for a PostgreSQL setting, which the list of settings shows
+	 * @param options the labels of the old and the new answer, or none for a typed value
+	 */
+	public record FormWords(String label, List<String> options) {
+	}
 
-/** The inputs that the list of settings doesn't repeat. */
-public List<ChangedValue> otherInputs() { return this.inputs.stream().filter((one) -> one.words == null || !one.words.label().isEmpty()).toList(); }
+	/** The inputs that the list of settings doesn't repeat. */
+	public List<ChangedValue> otherInputs() {
+		return this.inputs.stream().filter((one) -> one.words == null || !one.words.label().isEmpty()).toList();
+	}
 
-/** A value that differs. A missing one is "-". */
+	/** A value that differs. A missing one is "-". */
 	public record ChangedValue(String name, String then, String now, Message effect, @Nullable FormWords words) {
 
 		/** The form's label for an inventory field, or else an empty string. */
-		public String label() { if (this.words != null) { return this.words.label(); }
+		public String label() {
+			if (this.words != null) {
+				return this.words.label();
+			}
 			String[] path = this.name.split(" ");
 			return ((path.length == 3) ? InventoryFields.ofHost() : InventoryFields.ofCluster()).stream()
 				.filter((field) -> field.id().equals(path[path.length - 1]))

@@ -125,8 +125,7 @@ final class LiveReport implements Report {
 				changes(), warnings(), blockers(), sides(), sizes(), rebuild(), machines(), ports(), settings(),
 				availability(), facts().steps().stream().map(Message::english).toList(), this.recommendation.missing(),
 				(this.plan != null) ? Topology.svg(this.plan) : "", rulesVersion(), generatorVersion(), alternatives(),
-				comparison(), facts(), decision(), this.change,
-				replay());
+				comparison(), facts(), decision(), this.change, replay());
 	}
 
 	@Override
@@ -284,8 +283,10 @@ final class LiveReport implements Report {
 		return this.plan != null && this.plan.shape().single();
 	}
 
-/** The recordings have a virtual IP, so they say little about other entry points. */
-@Override
-public @Nullable Replay replay() { return (facts().vip().isEmpty() || comparison().isEmpty()) ? null : Replay.of(Replay.nearest(machines())); }
+	/** The recordings have a virtual IP, so they say little about other entry points. */
+	@Override
+	public @Nullable Replay replay() {
+		return (facts().vip().isEmpty() || comparison().isEmpty()) ? null : Replay.of(Replay.nearest(machines()));
+	}
 
 }

@@ -87,7 +87,7 @@ public interface Report {
 
 	@Nullable ClusterChange clusterChange();
 
-@Nullable Replay replay();
+	@Nullable Replay replay();
 
 	/** Returns whether the cluster has one member, so that nothing fails over. */
 	boolean single();

@@ -13,7 +13,8 @@ import dev.pghaadvisor.plan.inventory.Built;
  * Where the sections of a report can link to.
  *
  * @param online whether the site's other pages are within reach
- * @param posted whether the page has typed hosts, which a button keeps and a link would lose
+ * @param posted whether the page has typed hosts, which a button keeps and a link would
+ * lose
  * @param carried the parameters that a link to other answers keeps
  * @param details the address of the details, or empty if there are none
  * @param compare the start of a link that compares these answers with others, or empty
@@ -31,17 +32,30 @@ public record ReportLinks(boolean online, boolean posted, Map<String, String> ca
 		return new ReportLinks(false, false, Map.of(), details, "");
 	}
 
-/** The link to a new cluster with other answers. */
-public String advice(String query) { return link(query, Built.FIELDS); }
+	/** The link to a new cluster with other answers. */
+	public String advice(String query) {
+		return link(query, Built.FIELDS);
+	}
 
-/** The link to a remedy, which keeps a chosen design and a running cluster's layout. */
-public String remedy(String query) { return link(query, query.matches("(.*&)?design=.*") ? Built.FIELDS : List.of()); }
+	/**
+	 * The link to a remedy, which keeps a chosen design and a running cluster's layout.
+	 */
+	public String remedy(String query) {
+		return link(query, query.matches("(.*&)?design=.*") ? Built.FIELDS : List.of());
+	}
 
-/** Returns whether a remedy's link leads to the cluster that the remedy is about. */
-public boolean offers(Report view) { return this.online && (view.advised().isEmpty() || this.posted || this.carried.containsKey(Built.DESIGN)); }
+	/** Returns whether a remedy's link leads to the cluster that the remedy is about. */
+	public boolean offers(Report view) {
+		return this.online && (view.advised().isEmpty() || this.posted || this.carried.containsKey(Built.DESIGN));
+	}
 
-private String link(String query, List<String> dropped) {
-return "/advice?" + query + new TreeMap<>(this.carried).entrySet().stream().filter((one) -> !dropped.contains(one.getKey()))
-.map((one) -> "&" + one.getKey() + "=" + URLEncoder.encode(one.getValue(), StandardCharsets.UTF_8)).collect(Collectors.joining()); }
+	private String link(String query, List<String> dropped) {
+		return "/advice?" + query
+				+ new TreeMap<>(this.carried).entrySet()
+					.stream()
+					.filter((one) -> !dropped.contains(one.getKey()))
+					.map((one) -> "&" + one.getKey() + "=" + URLEncoder.encode(one.getValue(), StandardCharsets.UTF_8))
+					.collect(Collectors.joining());
+	}
 
 }

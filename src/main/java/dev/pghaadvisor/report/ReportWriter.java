@@ -86,9 +86,12 @@ public final class ReportWriter {
 		this.turns.acquireUninterruptibly();
 		try {
 			ReportView view = view(recommendation, CoverPage.EMPTY, change);
-			Map<String, byte[]> pages = new LinkedHashMap<>(plan.shape().platform().smallZip() ? Map.of("report.html", this.documents.html(view, false)) : documents(view));
-if (change != null) { pages.put("CHANGE.txt", change.text().getBytes(StandardCharsets.UTF_8)); }
-return Components.bundle(plan, pages);
+			Map<String, byte[]> pages = new LinkedHashMap<>(plan.shape().platform().smallZip()
+					? Map.of("report.html", this.documents.html(view, false)) : documents(view));
+			if (change != null) {
+				pages.put("CHANGE.txt", change.text().getBytes(StandardCharsets.UTF_8));
+			}
+			return Components.bundle(plan, pages);
 		}
 		finally {
 			this.turns.release();

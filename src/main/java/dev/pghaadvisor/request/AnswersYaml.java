@@ -31,7 +31,7 @@ public final class AnswersYaml {
 
 	private final JsonNode root;
 
-private BundleKind files = BundleKind.FULL;
+	private BundleKind files = BundleKind.FULL;
 
 	private AnswersYaml(String name, byte[] bytes) {
 		this.root = this.yaml.read(name, FileText.of(bytes));
@@ -79,8 +79,10 @@ private BundleKind files = BundleKind.FULL;
 			switch (name) {
 				case "answers" -> fields(part).forEach((id, option) -> this.answers.put(id, text(option)));
 				case "inventory" -> fields(part).forEach(this::readField);
-				case "files" -> Named.find(BundleKind.class, text(part).strip().toLowerCase(Locale.ROOT)).ifPresentOrElse((kind) -> this.files = kind, () -> this.yaml.problem(part, Messages.text("change.unknown-files")));
-case "rulesVersion" -> text(part);
+				case "files" -> Named.find(BundleKind.class, text(part).strip().toLowerCase(Locale.ROOT))
+					.ifPresentOrElse((kind) -> this.files = kind,
+							() -> this.yaml.problem(part, Messages.text("change.unknown-files")));
+				case "rulesVersion" -> text(part);
 				default -> this.yaml.problem(part,
 						"Unknown key '" + Printable.of(name) + "': use answers, inventory and rulesVersion");
 			}

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * requests
  * @param files the kind of zip that the answers.yaml came in
  */
-public record ClusterRequest(Map<String, String> answers, Map<String, Object> inventory,
-		@Nullable String rulesVersion, BundleKind files) {
+public record ClusterRequest(Map<String, String> answers, Map<String, Object> inventory, @Nullable String rulesVersion,
+		BundleKind files) {
 
 	/**
 	 * The largest request, which is far larger than any valid one but still safe to
@@ -35,10 +35,12 @@ public record ClusterRequest(Map<String, String> answers, Map<String, Object> in
 		inventory = Collections.unmodifiableMap(new LinkedHashMap<>(inventory));
 	}
 
-	public ClusterRequest(Map<String, String> answers, Map<String, Object> inventory, @Nullable String rulesVersion) { this(answers, inventory, rulesVersion, BundleKind.FULL); }
+	public ClusterRequest(Map<String, String> answers, Map<String, Object> inventory, @Nullable String rulesVersion) {
+		this(answers, inventory, rulesVersion, BundleKind.FULL);
+	}
 
-/**
- * Adds what an earlier release's answers.yaml left out, so that its cluster stays the
+	/**
+	 * Adds what an earlier release's answers.yaml left out, so that its cluster stays the
 	 * same.
 	 */
 	public Upgraded upgrade(RuleBook book) {

@@ -51,9 +51,9 @@ class ReportRow implements Persistable<String> {
 	private @Nullable String smallZip;
 
 	@Column(length = MAX_CHARACTERS)
-private @Nullable String entered;
+	private @Nullable String entered;
 
-@Transient
+	@Transient
 	private boolean stored;
 
 	/** Required by JPA. */
@@ -127,11 +127,15 @@ private @Nullable String entered;
 		return this.smallZip;
 	}
 
-	@Nullable String entered() { return this.entered; }
+	@Nullable String entered() {
+		return this.entered;
+	}
 
-void addEntered(String json) { this.entered = json; }
+	void addEntered(String json) {
+		this.entered = json;
+	}
 
-void addSmallZip(String json, @Nullable String sha256) {
+	void addSmallZip(String json, @Nullable String sha256) {
 		this.smallZip = json;
 		this.configsSha256 = sha256;
 	}

@@ -69,11 +69,12 @@ public class Reports {
 	 * @param withAddresses whether to keep the real names and addresses instead of
 	 * replacing them with examples
 	 * @param cover the cover page
- * @param entered the form fields to start from later
+	 * @param entered the form fields to start from later
 	 * @return the tokens, once everything is on disk
 	 * @throws StoreFullException if the store is full
 	 */
-	public Created create(Recommendation recommendation, boolean withAddresses, CoverPage cover, Map<String, String> entered) {
+	public Created create(Recommendation recommendation, boolean withAddresses, CoverPage cover,
+			Map<String, String> entered) {
 		return create(recommendation, withAddresses, cover, entered, null);
 	}
 
@@ -82,7 +83,8 @@ public class Reports {
 		return create(recommendation, true, CoverPage.EMPTY, Map.of(), change);
 	}
 
-	private Created create(Recommendation recommendation, boolean withAddresses, CoverPage cover, Map<String, String> entered, @Nullable ClusterChange change) {
+	private Created create(Recommendation recommendation, boolean withAddresses, CoverPage cover,
+			Map<String, String> entered, @Nullable ClusterChange change) {
 		Capacity capacity = this.capacity;
 		if (capacity == null) {
 			return store(recommendation, withAddresses, cover, entered, change);
@@ -97,7 +99,8 @@ public class Reports {
 		}
 	}
 
-	private Created store(Recommendation recommendation, boolean withAddresses, CoverPage cover, Map<String, String> entered, @Nullable ClusterChange change) {
+	private Created store(Recommendation recommendation, boolean withAddresses, CoverPage cover,
+			Map<String, String> entered, @Nullable ClusterChange change) {
 		Recommendation shared = withAddresses ? recommendation
 				: this.writer.advisor().withExampleAddresses(recommendation);
 		ReportView view = this.writer.view(shared, cover, change);
@@ -114,7 +117,7 @@ public class Reports {
 				(inventory != null) ? JSON.writeValueAsString(inventory) : null, JSON.writeValueAsString(view),
 				(artifact != null) ? artifact.getId() : null);
 		row.addEntered(JSON.writeValueAsString(entered));
-row.addSmallZip(JSON.writeValueAsString(smallZip), (configs != null) ? configs.getId() : null);
+		row.addSmallZip(JSON.writeValueAsString(smallZip), (configs != null) ? configs.getId() : null);
 		store(row, Stream.concat(Stream.ofNullable(artifact), Stream.ofNullable(configs)).distinct().toList());
 		return created;
 	}
@@ -255,9 +258,10 @@ row.addSmallZip(JSON.writeValueAsString(smallZip), (configs != null) ? configs.g
 			return new Lookup.Deleted();
 		}
 		return new Lookup.Found(new StoredReport(row.getId(), row.created(), row.rulesVersion(), row.generatorVersion(),
-				JSON.readValue(snapshot, ReportView.class),
-				strings(answers), inventory(row.inventory()), row.artifactSha256(), row.configsSha256(),
-				(row.smallZip() != null) ? JSON.readValue(row.smallZip(), SmallZip.class) : SmallZip.NONE, strings(Objects.requireNonNullElse(row.entered(), "{}"))));
+				JSON.readValue(snapshot, ReportView.class), strings(answers), inventory(row.inventory()),
+				row.artifactSha256(), row.configsSha256(),
+				(row.smallZip() != null) ? JSON.readValue(row.smallZip(), SmallZip.class) : SmallZip.NONE,
+				strings(Objects.requireNonNullElse(row.entered(), "{}"))));
 	}
 
 	private static @Nullable Map<String, Object> inventory(@Nullable String json) {
@@ -265,6 +269,9 @@ row.addSmallZip(JSON.writeValueAsString(smallZip), (configs != null) ? configs.g
 		}) : null;
 	}
 
-private static Map<String, String> strings(String json) { return JSON.readValue(json, new TypeReference<Map<String, String>>() { }); }
+	private static Map<String, String> strings(String json) {
+		return JSON.readValue(json, new TypeReference<Map<String, String>>() {
+		});
+	}
 
 }

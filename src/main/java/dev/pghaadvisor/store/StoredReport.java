@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * there is none
  * @param configs the same for the zip with config files only
  * @param smallZip what to say about that zip before its download
- * @param entered the form fields that the user filled in, or empty if the report doesn't know them
+ * @param entered the form fields that the user filled in, or empty if the report doesn't
+ * know them
  */
 public record StoredReport(String token, Instant created, String rulesVersion, String generatorVersion, ReportView view,
 		Map<String, String> answers, @Nullable Map<String, Object> inventory, @Nullable String artifact,
@@ -32,7 +33,9 @@ public record StoredReport(String token, Instant created, String rulesVersion, S
 		return this.artifact != null;
 	}
 
-/** The kind of the main zip. */
-public BundleKind kind() { return (this.artifact != null && this.artifact.equals(this.configs)) ? BundleKind.CONFIGS : BundleKind.FULL; }
+	/** The kind of the main zip. */
+	public BundleKind kind() {
+		return (this.artifact != null && this.artifact.equals(this.configs)) ? BundleKind.CONFIGS : BundleKind.FULL;
+	}
 
 }

@@ -15,7 +15,8 @@ import org.thymeleaf.standard.expression.IStandardConversionService;
  * Gives a template's double braces, as in <code>${{view.headline()}}</code>, the meaning
  * "in the reader's language". Single braces print a value as it is.
  */
-public record TextConversion(BiFunction<Object, IExpressionContext, String> render) implements IStandardConversionService {
+public record TextConversion(
+		BiFunction<Object, IExpressionContext, String> render) implements IStandardConversionService {
 
 	/**
 	 * All engines share one default dialect, so each gets its own. Otherwise, the last

@@ -138,15 +138,18 @@ public abstract class BrowserTest {
 	/** Goes from the recommendation to the third step. */
 	protected static void enterHosts(Page page) {
 		page.waitForLoadState();
-if (!page.locator("form.inventory").isVisible()) {
-			page.locator("#get-files").click(); page.locator("form.inventory").waitFor(); page.waitForLoadState();
+		if (!page.locator("form.inventory").isVisible()) {
+			page.locator("#get-files").click();
+			page.locator("form.inventory").waitFor();
+			page.waitForLoadState();
 		}
 	}
 
 	/** Creates a report from the form's current values. */
 	protected static void create(Page page) {
 		enterHosts(page);
-		unfold(page, "#sharing"); page.locator("#create").click();
+		unfold(page, "#sharing");
+		page.locator("#create").click();
 	}
 
 	/** To save screenshots, use -Dadvisor.pictures=folder. */
@@ -158,6 +161,10 @@ if (!page.locator("form.inventory").isVisible()) {
 		}
 	}
 
-protected static void unfold(Page page, String details) { if (page.locator(details).getAttribute("open") == null) { page.locator(details + " > summary").click(); } }
+	protected static void unfold(Page page, String details) {
+		if (page.locator(details).getAttribute("open") == null) {
+			page.locator(details + " > summary").click();
+		}
+	}
 
 }

@@ -17,74 +17,108 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Edits answers, hosts, assumptions and the design in varying order, and finds the same cluster everywhere. */
+/**
+ * Edits answers, hosts, assumptions and the design in varying order, and finds the same
+ * cluster everywhere.
+ */
 @Exhaustive
 class DraftIT extends BrowserTest {
 
-private static final String CLUSTER = "#verdict, .answer .drawing, .answer .tiles, #requirements summary";
+	private static final String CLUSTER = "#verdict, .answer .drawing, .answer .tiles, #requirements summary";
 
-@ParameterizedTest
-@ValueSource(ints = { 1, 2, 3, 4 })
-void thePageThePreviewEachZipAndTheLinkHaveTheSameCluster(int seed) throws IOException {
-Random random = new Random(seed * 7919L);
-String subnet = "10." + random.nextInt(200) + ".0.";
-String size = random.nextBoolean() ? "small" : "large";
-List<Consumer<Page>> edits = new ArrayList<>(List.of((page) -> answer(page, "workload-" + size), (page) -> typeHosts(page, subnet), DraftIT::assumeFullDisks, DraftIT::takeTheSimpleDesign, DraftIT::startFromAReport));
-Collections.shuffle(edits, random);
-Page page = open(desktop().setJavaScriptEnabled(seed % 2 == 0));
-page.onRequest((request) -> assertThat(request.url()).doesNotContain(subnet, "vm1"));
-page.navigate("/advice?derive=all");
-for (Consumer<Page> edit : edits) { edit.accept(page); page.locator("#get-files").waitFor(); }
-List<String> shown = page.locator(CLUSTER).allTextContents();
-assertThat(String.join(" ", shown)).contains("simple design", "vm1", subnet + "10", "Missed");
-String availability = page.locator(".answer .missed .value").textContent();
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2, 3, 4 })
+	void thePageThePreviewEachZipAndTheLinkHaveTheSameCluster(int seed) throws IOException {
+		Random random = new Random(seed * 7919L);
+		String subnet = "10." + random.nextInt(200) + ".0.";
+		String size = random.nextBoolean() ? "small" : "large";
+		List<Consumer<Page>> edits = new ArrayList<>(
+				List.of((page) -> answer(page, "workload-" + size), (page) -> typeHosts(page, subnet),
+						DraftIT::assumeFullDisks, DraftIT::takeTheSimpleDesign, DraftIT::startFromAReport));
+		Collections.shuffle(edits, random);
+		Page page = open(desktop().setJavaScriptEnabled(seed % 2 == 0));
+		page.onRequest((request) -> assertThat(request.url()).doesNotContain(subnet, "vm1"));
+		page.navigate("/advice?derive=all");
+		for (Consumer<Page> edit : edits) {
+			edit.accept(page);
+			page.locator("#get-files").waitFor();
+		}
+		List<String> shown = page.locator(CLUSTER).allTextContents();
+		assertThat(String.join(" ", shown)).contains("simple design", "vm1", subnet + "10", "Missed");
+		String availability = page.locator(".answer .missed .value").textContent();
 
-enterHosts(page);
-String preview = page.locator("#config-Patroni pre").textContent();
-Map<String, String> full = download(page, "#zip-full");
-assertThat(full.get("hosts/vm1/etc/patroni/config.yml").lines()).containsSubsequence(preview.lines().toList());
-assertThat(List.of(full, download(page, "#zip-configs"))).allSatisfy((zip) -> {
-assertThat(zip.get("answers.yaml")).contains("design: simple", "workload: " + size, subnet + "13", "- " + subnet + "0/24").doesNotContain("192.0.2.", "databaseMemoryGb: 12");
-assertThat(zip.get("report.html")).contains(">" + availability + "<"); });
+		enterHosts(page);
+		String preview = page.locator("#config-Patroni pre").textContent();
+		Map<String, String> full = download(page, "#zip-full");
+		assertThat(full.get("hosts/vm1/etc/patroni/config.yml").lines()).containsSubsequence(preview.lines().toList());
+		assertThat(List.of(full, download(page, "#zip-configs"))).allSatisfy((zip) -> {
+			assertThat(zip.get("answers.yaml"))
+				.contains("design: simple", "workload: " + size, subnet + "13", "- " + subnet + "0/24")
+				.doesNotContain("192.0.2.", "databaseMemoryGb: 12");
+			assertThat(zip.get("report.html")).contains(">" + availability + "<");
+		});
 
-create(page);
-page.waitForURL("**/r/*");
-assertThat(page.locator(CLUSTER).allTextContents()).isEqualTo(shown);
-assertThat(page.request().get(page.url() + "/files/SHA256SUMS").text()).isEqualTo(full.get("SHA256SUMS")); }
+		create(page);
+		page.waitForURL("**/r/*");
+		assertThat(page.locator(CLUSTER).allTextContents()).isEqualTo(shown);
+		assertThat(page.request().get(page.url() + "/files/SHA256SUMS").text()).isEqualTo(full.get("SHA256SUMS"));
+	}
 
-@Test
-void startingFromAReportDerivesEverythingElseAgain() throws IOException {
-Page page = open(desktop());
-page.navigate("/advice?criticality=lab&derive=all");
-typeHosts(page, "10.8.0.");
-startFromAReport(page);
-answer(page, "criticality-business");
-answer(page, "workload-large");
-assertThat(page.locator("#incomplete").textContent()).contains("shows examples");
-typeHosts(page, "10.9.0.");
-enterHosts(page);
-assertThat(download(page, "#zip-full").get("answers.yaml")).contains("replication: strict", "backups: host", "databaseMemoryGb: 64", "rto: 60s", "- 10.9.0.0/24").doesNotContain("10.8.0."); }
+	@Test
+	void startingFromAReportDerivesEverythingElseAgain() throws IOException {
+		Page page = open(desktop());
+		page.navigate("/advice?criticality=lab&derive=all");
+		typeHosts(page, "10.8.0.");
+		startFromAReport(page);
+		answer(page, "criticality-business");
+		answer(page, "workload-large");
+		assertThat(page.locator("#incomplete").textContent()).contains("shows examples");
+		typeHosts(page, "10.9.0.");
+		enterHosts(page);
+		assertThat(download(page, "#zip-full").get("answers.yaml"))
+			.contains("replication: strict", "backups: host", "databaseMemoryGb: 64", "rto: 60s", "- 10.9.0.0/24")
+			.doesNotContain("10.8.0.");
+	}
 
-private static void answer(Page page, String option) {
-page.getByText("Change the answers").click();
-// No change event, because leaving the page would abort its live update.
-page.locator("#" + option).evaluate("(radio) => { radio.checked = true; }");
-page.getByText("Show the recommendation").click(); }
+	private static void answer(Page page, String option) {
+		page.getByText("Change the answers").click();
+		// No change event, because leaving the page would abort its live update.
+		page.locator("#" + option).evaluate("(radio) => { radio.checked = true; }");
+		page.getByText("Show the recommendation").click();
+	}
 
-private static void typeHosts(Page page, String subnet) {
-enterHosts(page);
-for (int host = 0; host < 3; host++) { page.fill("#hosts-" + host + "-name", "vm" + (host + 1)); page.fill("#hosts-" + host + "-address", subnet + (11 + host)); }
-page.fill("#vip", subnet + "10");
-if (page.isVisible("#backupHostAddress")) { page.fill("#backupHostAddress", subnet + "41"); }
-page.click("#back"); }
+	private static void typeHosts(Page page, String subnet) {
+		enterHosts(page);
+		for (int host = 0; host < 3; host++) {
+			page.fill("#hosts-" + host + "-name", "vm" + (host + 1));
+			page.fill("#hosts-" + host + "-address", subnet + (11 + host));
+		}
+		page.fill("#vip", subnet + "10");
+		if (page.isVisible("#backupHostAddress")) {
+			page.fill("#backupHostAddress", subnet + "41");
+		}
+		page.click("#back");
+	}
 
-private static void assumeFullDisks(Page page) { page.click("#failures"); unfold(page, ".assume details"); page.fill("#assume-disk-full", "2"); page.getByText("Recalculate").click(); }
+	private static void assumeFullDisks(Page page) {
+		page.click("#failures");
+		unfold(page, ".assume details");
+		page.fill("#assume-disk-full", "2");
+		page.getByText("Recalculate").click();
+	}
 
-private static void takeTheSimpleDesign(Page page) { page.click("#machines"); page.click("#other-design .fix"); }
+	private static void takeTheSimpleDesign(Page page) {
+		page.click("#machines");
+		page.click("#other-design .fix");
+	}
 
-private static void startFromAReport(Page page) { page.click("#share"); page.getByText("Start from these answers").click(); }
+	private static void startFromAReport(Page page) {
+		page.click("#share");
+		page.getByText("Start from these answers").click();
+	}
 
-private static Map<String, String> download(Page page, String button) throws IOException {
-return Forms.unzipped(Files.readAllBytes(page.waitForDownload(() -> page.click(button)).path())); }
+	private static Map<String, String> download(Page page, String button) throws IOException {
+		return Forms.unzipped(Files.readAllBytes(page.waitForDownload(() -> page.click(button)).path()));
+	}
 
 }

@@ -20,9 +20,11 @@ public final class Forms {
 	}
 
 	/** Stores a report through the form. The fields are alternating names and values. */
-	public static MvcTestResult create(MockMvcTester mvc, String... fields) { return post(mvc, "/reports", fields); }
+	public static MvcTestResult create(MockMvcTester mvc, String... fields) {
+		return post(mvc, "/reports", fields);
+	}
 
-public static MvcTestResult post(MockMvcTester mvc, String route, String... fields) {
+	public static MvcTestResult post(MockMvcTester mvc, String route, String... fields) {
 		var request = mvc.post()
 			.uri(route)
 			.contentType(MediaType.APPLICATION_FORM_URLENCODED)
@@ -33,11 +35,15 @@ public static MvcTestResult post(MockMvcTester mvc, String route, String... fiel
 		return request.exchange();
 	}
 
-/** The texts in a downloaded zip, by their path in its folder. */
-public static Map<String, String> unzipped(byte[] bytes) throws IOException {
-Map<String, String> files = new HashMap<>();
-try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(bytes))) {
-for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) { files.put(entry.getName().split("/", 2)[1], new String(zip.readAllBytes(), StandardCharsets.UTF_8)); } }
-return files; }
+	/** The texts in a downloaded zip, by their path in its folder. */
+	public static Map<String, String> unzipped(byte[] bytes) throws IOException {
+		Map<String, String> files = new HashMap<>();
+		try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(bytes))) {
+			for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+				files.put(entry.getName().split("/", 2)[1], new String(zip.readAllBytes(), StandardCharsets.UTF_8));
+			}
+		}
+		return files;
+	}
 
 }

@@ -94,7 +94,11 @@ class PagesIT extends BrowserTest {
 		pages.put("file", at("/advice/files/hosts/pg1/etc/patroni/config.yml?beside=pg2"));
 		pages.put("readme", at("/advice/files/README.md"));
 		pages.put("troubleshooting", at("/advice/files/TROUBLESHOOTING.md"));
-		pages.put("own-files", at("/advice/hosts").andThen((page) -> { page.fill("#sshUser", "alice"); page.click("#browse"); page.locator(".source").waitFor(); }));
+		pages.put("own-files", at("/advice/hosts").andThen((page) -> {
+			page.fill("#sshUser", "alice");
+			page.click("#browse");
+			page.locator(".source").waitFor();
+		}));
 		pages.put("advice-measured", at(MEASURED));
 		pages.put("change", at("/change").andThen((page) -> {
 			page.locator("#file").setInputFiles(new FilePayload("answers.yaml", "text/yaml", "answers: {}".getBytes()));

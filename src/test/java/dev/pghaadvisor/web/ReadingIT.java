@@ -40,13 +40,14 @@ class ReadingIT extends BrowserTest {
 		Map<String, Long> words = new TreeMap<>();
 		Map<String, Long> limits = new TreeMap<>();
 		Map<String, Map<String, String>> cases = new TreeMap<>();
-this.advisor.ruleBook().situations().forEach((situation) -> cases.put(situation.id(), situation.answers()));
-this.advisor.ruleBook().presets().forEach((preset) -> cases.put(preset.title(), preset.answers()));
-cases.forEach((name, answers) -> {
+		this.advisor.ruleBook().situations().forEach((situation) -> cases.put(situation.id(), situation.answers()));
+		this.advisor.ruleBook().presets().forEach((preset) -> cases.put(preset.title(), preset.answers()));
+		cases.forEach((name, answers) -> {
 			page.navigate(GivenAnswers.link("/advice", answers));
 			words.put(name, WORD.matcher(page.innerText("body")).results().count());
 			limits.put(name, (page.locator("#requirements .missed").count() > 0) ? 450L : 375L);
-			assertThat(page.locator(".next > :not(small)").allInnerTexts()).isIn(List.of("Get the files", "Share"), List.of("Share"));
+			assertThat(page.locator(".next > :not(small)").allInnerTexts()).isIn(List.of("Get the files", "Share"),
+					List.of("Share"));
 		});
 		assertThat(words).isNotEmpty()
 			.allSatisfy((id, count) -> assertThat(count).as(id).isBetween(20L, limits.get(id)));
@@ -58,7 +59,7 @@ cases.forEach((name, answers) -> {
 		page.navigate("/advice");
 		assertThat(page.innerText(".drawing")).containsSubsequence("Leader", "pg1", "Replica", "pg2")
 			.doesNotContain("Failed");
-		
+
 		page.press("summary:has(#warnings)", "Enter");
 		assertThat(page.isVisible(".risks")).isTrue();
 		page.press("summary:has(#failures)", "Enter");
@@ -77,9 +78,9 @@ cases.forEach((name, answers) -> {
 		Page reader = open(desktop());
 		reader.navigate(author.url());
 		assertThat(reader.innerText("main"))
-			.containsSubsequence("Proposed by: Platform team", "Created on", "A single server", "Add HAProxy", "Build the full design",
-					"Meets 4 of 4 requirements", "What to order", "Main risks", "Open decisions",
-					"etcd records the current leader", "Download the files")
+			.containsSubsequence("Proposed by: Platform team", "Created on", "A single server", "Add HAProxy",
+					"Build the full design", "Meets 4 of 4 requirements", "What to order", "Main risks",
+					"Open decisions", "etcd records the current leader", "Download the files")
 			.containsOnlyOnce("Download the files");
 	}
 
@@ -162,16 +163,19 @@ cases.forEach((name, answers) -> {
 	}
 
 	@ParameterizedTest
-@ValueSource(strings = { "network=aws", "sites=two", "criticality=mission-critical&workload=large&sites=two" })
-void theFirstPrintedPageHoldsTheDecision(String answers) {
-// A4 within the margins of report.css, in CSS pixels.
-Page page = open(desktop().setViewportSize(688, 1016));
-page.navigate("/advice?derive=all&" + answers); page.click("#share"); page.waitForURL("**/r/*");
-page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
-var costs = page.locator(".costs").boundingBox();
-assertThat(costs.y + costs.height).isLessThan(1016); }
+	@ValueSource(strings = { "network=aws", "sites=two", "criticality=mission-critical&workload=large&sites=two" })
+	void theFirstPrintedPageHoldsTheDecision(String answers) {
+		// A4 within the margins of report.css, in CSS pixels.
+		Page page = open(desktop().setViewportSize(688, 1016));
+		page.navigate("/advice?derive=all&" + answers);
+		page.click("#share");
+		page.waitForURL("**/r/*");
+		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
+		var costs = page.locator(".costs").boundingBox();
+		assertThat(costs.y + costs.height).isLessThan(1016);
+	}
 
-private Page withClipboard() {
+	private Page withClipboard() {
 		return open(desktop().setPermissions(List.of("clipboard-read", "clipboard-write")));
 	}
 

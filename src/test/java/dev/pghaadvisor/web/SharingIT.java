@@ -16,16 +16,19 @@ class SharingIT extends BrowserTest {
 	private static final String[] PRIVATE = { "10.8.0.", "vm1", "alice" };
 
 	@Test
-void rememberedHostsAreNotSharedFromAPageWithExamples() { Page page = withOwnHosts(); page.navigate(SIMPLE); assertThat(share(page)).doesNotContain(PRIVATE); }
-
-
+	void rememberedHostsAreNotSharedFromAPageWithExamples() {
+		Page page = withOwnHosts();
+		page.navigate(SIMPLE);
+		assertThat(share(page)).doesNotContain(PRIVATE);
+	}
 
 	@Test
 	void aPageWithOwnHostsSaysSoAndSharesThem() {
 		Page page = withOwnHosts();
 		create(page);
 		page.getByText("Start from these answers").click();
-		assertThat(page.locator("#share-means").textContent()).contains("with your addresses"); assertThat(share(page)).contains("10.8.0.11");
+		assertThat(page.locator("#share-means").textContent()).contains("with your addresses");
+		assertThat(share(page)).contains("10.8.0.11");
 	}
 
 	@Test
@@ -41,7 +44,8 @@ void rememberedHostsAreNotSharedFromAPageWithExamples() { Page page = withOwnHos
 	@Test
 	void rememberedHostsCanBeCleared() {
 		Page page = withOwnHosts();
-		page.setViewportSize(360, 740); page.navigate("/advice/hosts?derive=all");
+		page.setViewportSize(360, 740);
+		page.navigate("/advice/hosts?derive=all");
 		PlaywrightAssertions.assertThat(page.locator("#entered")).isVisible();
 		picture(page, "remembered-hosts-phone");
 		page.getByText("Clear the form").click();

@@ -39,7 +39,7 @@ class WizardIT extends BrowserTest {
 		assertThat(page.url()).contains("criticality=lab").doesNotContain("workload=");
 		page.locator("#optional > summary").click();
 		page.getByLabel("Cluster name").fill("orders");
-		
+
 		create(page);
 		assertThat(page.url()).matches(".*/r/[A-Za-z0-9_-]{22}");
 		Download download = page.waitForDownload(() -> page.getByText("Download the files (zip").click());
@@ -134,7 +134,12 @@ class WizardIT extends BrowserTest {
 		page.keyboard().press("Enter");
 		page.waitForURL("**/advice?*");
 		assertThat(page.url()).contains("/advice?criticality=internal", "derive=all");
-		tabToText(page, "Get the files"); page.keyboard().press("Enter"); page.waitForURL("**/advice/hosts?*"); tabToText(page, "Share a report"); page.keyboard().press("Enter"); tabToText(page, "Create the report");
+		tabToText(page, "Get the files");
+		page.keyboard().press("Enter");
+		page.waitForURL("**/advice/hosts?*");
+		tabToText(page, "Share a report");
+		page.keyboard().press("Enter");
+		tabToText(page, "Create the report");
 		page.keyboard().press("Enter");
 		page.waitForURL("**/r/*");
 	}
@@ -148,7 +153,7 @@ class WizardIT extends BrowserTest {
 		page.locator("#optional > summary").click();
 		page.getByLabel("Cluster name").fill("<script>alert(1)</script>");
 		page.getByLabel("Database user").or(page.getByLabel("Application user")).fill("shop_app");
-		
+
 		create(page);
 		assertThat(page.getByLabel("Cluster name").inputValue()).isEqualTo("<script>alert(1)</script>");
 		assertThat(page.locator("#applicationUser").inputValue()).isEqualTo("shop_app");
@@ -177,7 +182,8 @@ class WizardIT extends BrowserTest {
 		assertThat(page.locator("#hosts-1-address").inputValue()).isEmpty();
 		page.navigate("/");
 		page.navigate("/advice");
-		enterHosts(page); assertThat(page.locator("#cluster").inputValue()).as("begun anew").isEmpty();
+		enterHosts(page);
+		assertThat(page.locator("#cluster").inputValue()).as("begun anew").isEmpty();
 	}
 
 	@Test
@@ -195,14 +201,18 @@ class WizardIT extends BrowserTest {
 								  hosts: [{name: vm1, address: 10.8.0.11}, {name: vm2, address: 10.8.0.12}, {name: vm3, address: 10.8.0.13}]
 								"""
 							.getBytes(StandardCharsets.UTF_8)));
-			page.getByText("Open it in the wizard").click(); page.click("#back"); page.getByText("Change the answers").click();
+			page.getByText("Open it in the wizard").click();
+			page.click("#back");
+			page.getByText("Change the answers").click();
 			page.locator("#read-scaling-now").check();
 			if (script) {
 				page.waitForURL("**read-scaling=now*");
 			}
 			assertThat(page.url() + page.locator("header nav").innerHTML()).doesNotContain("10.8.0", "vm1");
 			page.getByText("Show the recommendation").click();
-			assertThat(page.locator("#verdict").textContent()).contains("full design"); enterHosts(page); assertThat(page.locator("#hosts-2-address").inputValue()).isEqualTo("10.8.0.13");
+			assertThat(page.locator("#verdict").textContent()).contains("full design");
+			enterHosts(page);
+			assertThat(page.locator("#hosts-2-address").inputValue()).isEqualTo("10.8.0.13");
 		}
 	}
 

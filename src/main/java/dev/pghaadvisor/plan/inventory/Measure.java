@@ -26,9 +26,9 @@ enum Measure {
 	GIB(" GiB", "[kmgt](i?b|i|bytes?)?|(kilo|mega|giga|tera)bytes?", 1024, 2),
 
 	/** An amount of data, which is rounded up so that it fits. */
-DATA(GIB.name, GIB.units.pattern(), GIB.step, GIB.own),
+	DATA(GIB.name, GIB.units.pattern(), GIB.step, GIB.own),
 
-/** Accepts the output of {@code ethtool}. */
+	/** Accepts the output of {@code ethtool}. */
 	MBIT(" Mbit/s", "[kmg](b|bits?|be)?(/s|ps)?|(kilo|mega|giga)bits?(/s)?", 1000, 1);
 
 	private static final String PREFIXES = "kmgt";

@@ -45,7 +45,8 @@ public final class Changes {
 			// The router ID follows the VIP, unless it is entered.
 			.filter((one) -> !(one.what().equals("virtualRouterId")
 					&& change.differs((plan) -> plan.inventory().find(InventoryFields.VIP))))
-			.map((one) -> new ClusterChange.ChangedValue(one.what(), one.then(), one.now(), effect(one, change), FieldLabels.words(one, advisor.questionnaire())))
+			.map((one) -> new ClusterChange.ChangedValue(one.what(), one.then(), one.now(), effect(one, change),
+					FieldLabels.words(one, advisor.questionnaire())))
 			.toList();
 		String name = running.plan().inventory().cluster().value();
 		List<Message> refusals = Refusals.of(change, settings);
@@ -59,14 +60,20 @@ public final class Changes {
 		Procedure procedure = new Procedure(change, settings, sameFolder);
 		Impact impact = new Impact(procedure, bundle, changed);
 		if (!wanted.shape().platform().installed()) {
-ManualChange manual = new ManualChange(procedure, running, files, bundle);
-return new ClusterChange(headline(procedure, inputs, name), inputs, settings.values(), manual.postgresql(), 0, List.of(), manual.clients(impact.clients()), verdicts(advisor, change), warnings(advisor, change), List.of(), manual.byHand(), manual.commands(), manual.diff()); }
-return new ClusterChange(headline(procedure, inputs, name), inputs, settings.values(), impact.postgresql(),
+			ManualChange manual = new ManualChange(procedure, running, files, bundle);
+			return new ClusterChange(headline(procedure, inputs, name), inputs, settings.values(), manual.postgresql(),
+					0, List.of(), manual.clients(impact.clients()), verdicts(advisor, change),
+					warnings(advisor, change), List.of(), manual.byHand(), manual.commands(), manual.diff());
+		}
+		return new ClusterChange(headline(procedure, inputs, name), inputs, settings.values(), impact.postgresql(),
 				impact.switchovers(), impact.actions(), impact.clients(), verdicts(advisor, change),
 				warnings(advisor, change), List.of(), procedure.byHand(), procedure.commands(), "");
 	}
 
-	private static Message effect(Difference one, SiteChange change) { if (!change.now().shape().platform().installed()) { return Message.of("effect.manual"); }
+	private static Message effect(Difference one, SiteChange change) {
+		if (!change.now().shape().platform().installed()) {
+			return Message.of("effect.manual");
+		}
 		String[] path = one.what().split(" ");
 		if (path[0].equals(InventoryFields.POSTGRESQL_SETTINGS.id())) {
 			return Message.of("effect.unknown");
@@ -158,8 +165,10 @@ return new ClusterChange(headline(procedure, inputs, name), inputs, settings.val
 			.filter(Map.Entry::getValue)
 			.findFirst()
 			.map((kind) -> headline(kind.getKey(), name, added + removed))
-			.orElseGet(() -> headline((inputs.size() == 1 && inputs.get(0).name().startsWith(InventoryFields.POSTGRESQL_SETTINGS.id())) ? "value" : "settings", name,
-					inputs.get(0).name().replaceFirst(".* ", "")));
+			.orElseGet(() -> headline(
+					(inputs.size() == 1 && inputs.get(0).name().startsWith(InventoryFields.POSTGRESQL_SETTINGS.id()))
+							? "value" : "settings",
+					name, inputs.get(0).name().replaceFirst(".* ", "")));
 	}
 
 	private static Message headline(String kind, String cluster, String what) {

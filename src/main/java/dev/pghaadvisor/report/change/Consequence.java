@@ -207,8 +207,9 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 
 	/** Describes the effect of changed answers. Returns empty if no answer changed. */
 	public static Optional<Consequence> between(Evaluation then, Evaluation now) {
-		Answers before = then.advice().answers(); Answers after = now.advice().answers();
-return (before.given().equals(after.given()) && before.options().equals(after.options())) ? Optional.empty()
+		Answers before = then.advice().answers();
+		Answers after = now.advice().answers();
+		return (before.given().equals(after.given()) && before.options().equals(after.options())) ? Optional.empty()
 				: Optional.of(of(then, now));
 	}
 

@@ -13,27 +13,45 @@ import dev.pghaadvisor.report.ClusterChange;
 import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
-/** The form's words for the keys of an answers.yaml. An unknown key stays as it was typed. */
+/**
+ * The form's words for the keys of an answers.yaml. An unknown key stays as it was typed.
+ */
 public final class FieldLabels {
 
-private static final Set<String> WITHOUT_INPUT = Set.of("hosts", "design", "size", "entry", StatedSize.FIELD, StatedRoles.FIELD);
+	private static final Set<String> WITHOUT_INPUT = Set.of("hosts", "design", "size", "entry", StatedSize.FIELD,
+			StatedRoles.FIELD);
 
-private FieldLabels() { }
+	private FieldLabels() {
+	}
 
-public static String of(String key, Questionnaire questionnaire) {
-return (questionnaire.asks(key) && !WITHOUT_INPUT.contains(key)) ? questionnaire.question(key).text() : among(InventoryFields.ofCluster(), key); }
+	public static String of(String key, Questionnaire questionnaire) {
+		return (questionnaire.asks(key) && !WITHOUT_INPUT.contains(key)) ? questionnaire.question(key).text()
+				: among(InventoryFields.ofCluster(), key);
+	}
 
-public static String ofHost(String key) { return among(InventoryFields.ofHost(), key); }
+	public static String ofHost(String key) {
+		return among(InventoryFields.ofHost(), key);
+	}
 
-private static String among(List<InventoryField<?>> fields, String key) {
-return WITHOUT_INPUT.contains(key) ? Messages.text("label." + key) : fields.stream().filter((field) -> field.id().equals(key)).map(InventoryField::label).findFirst().orElse(key); }
+	private static String among(List<InventoryField<?>> fields, String key) {
+		return WITHOUT_INPUT.contains(key) ? Messages.text("label." + key)
+				: fields.stream()
+					.filter((field) -> field.id().equals(key))
+					.map(InventoryField::label)
+					.findFirst()
+					.orElse(key);
+	}
 
-/** Returns null for a host, which its name describes. */
-static ClusterChange.@Nullable FormWords words(Difference one, Questionnaire questionnaire) {
-String[] path = one.what().split(" ");
-if (questionnaire.asks(one.what())) {
-Question question = questionnaire.question(one.what());
-return new ClusterChange.FormWords(question.text(), List.of(question.option(one.then()).label(), question.option(one.now()).label())); }
-return path[0].equals("hosts") ? null : new ClusterChange.FormWords((path.length > 1) ? "" : of(path[0], questionnaire), List.of()); }
+	/** Returns null for a host, which its name describes. */
+	static ClusterChange.@Nullable FormWords words(Difference one, Questionnaire questionnaire) {
+		String[] path = one.what().split(" ");
+		if (questionnaire.asks(one.what())) {
+			Question question = questionnaire.question(one.what());
+			return new ClusterChange.FormWords(question.text(),
+					List.of(question.option(one.then()).label(), question.option(one.now()).label()));
+		}
+		return path[0].equals("hosts") ? null
+				: new ClusterChange.FormWords((path.length > 1) ? "" : of(path[0], questionnaire), List.of());
+	}
 
 }

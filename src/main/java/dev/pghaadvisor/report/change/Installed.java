@@ -44,12 +44,21 @@ public record Installed(ClusterPlan plan, String checksums, String patroni) {
 		return lines.stream().map((line) -> line.substring(line.indexOf(' ')).strip()).collect(Collectors.toSet());
 	}
 
-	/** The settings that Patroni keeps in etcd, and only reads from its file at the first start. */
-Map<?, ?> shared() { return part(part(config(), "bootstrap"), "dcs"); }
+	/**
+	 * The settings that Patroni keeps in etcd, and only reads from its file at the first
+	 * start.
+	 */
+	Map<?, ?> shared() {
+		return part(part(config(), "bootstrap"), "dcs");
+	}
 
-private Object config() { return new Yaml(new SafeConstructor(new LoaderOptions())).load(this.patroni); }
+	private Object config() {
+		return new Yaml(new SafeConstructor(new LoaderOptions())).load(this.patroni);
+	}
 
-Map<String, String> settings() { Object config = config(); Map<?, ?> shared = shared();
+	Map<String, String> settings() {
+		Object config = config();
+		Map<?, ?> shared = shared();
 		Map<String, String> settings = new LinkedHashMap<>();
 		for (Map<?, ?> values : List.of(shared, part(part(shared, "postgresql"), "parameters"),
 				part(part(config, "postgresql"), "parameters"))) {

@@ -27,117 +27,193 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A change to a cluster without playbooks. It only gets commands if it replaces files that a reload applies, because nothing checks the cluster between the steps.
+ * A change to a cluster without playbooks. It only gets commands if it replaces files
+ * that a reload applies, because nothing checks the cluster between the steps.
  */
 final class ManualChange {
 
-/** What applies a file, by a pattern of its path. */
-private static final Map<String, String> RELOADS = Map.of("/etc/patroni/[^/]+[.]yml", " && systemctl reload patroni",
-"/etc/haproxy/haproxy.cfg", " && haproxy -c -f /etc/haproxy/haproxy.cfg && systemctl reload haproxy",
-"/etc/keepalived/keepalived.conf", " && systemctl reload keepalived",
-"/etc/pgbouncer/[^/]+", " && systemctl reload pgbouncer",
-"/etc/pg-ha/firewall.nft", " && nft -f /etc/pg-ha/firewall.nft",
-"/etc/.*pgbackrest.conf", " && systemctl try-restart pgbackrest",
-"/etc/systemd/.*", " && systemctl daemon-reload", "/etc/sysctl.d/.*", " && sysctl --system",
-"/etc/.*[.]sh|/usr/.*", "");
+	/** What applies a file, by a pattern of its path. */
+	private static final Map<String, String> RELOADS = Map.of("/etc/patroni/[^/]+[.]yml",
+			" && systemctl reload patroni", "/etc/haproxy/haproxy.cfg",
+			" && haproxy -c -f /etc/haproxy/haproxy.cfg && systemctl reload haproxy", "/etc/keepalived/keepalived.conf",
+			" && systemctl reload keepalived", "/etc/pgbouncer/[^/]+", " && systemctl reload pgbouncer",
+			"/etc/pg-ha/firewall.nft", " && nft -f /etc/pg-ha/firewall.nft", "/etc/.*pgbackrest.conf",
+			" && systemctl try-restart pgbackrest", "/etc/systemd/.*", " && systemctl daemon-reload",
+			"/etc/sysctl.d/.*", " && sysctl --system", "/etc/.*[.]sh|/usr/.*", "");
 
-private static final int CONTEXT = 2;
+	private static final int CONTEXT = 2;
 
-private final Procedure procedure;
+	private final Procedure procedure;
 
-private final SiteChange change;
+	private final SiteChange change;
 
-private final Installed running;
+	private final Installed running;
 
-private final Installed wanted;
+	private final Installed wanted;
 
-private final Bundle bundle;
+	private final Bundle bundle;
 
-/** The changed files of the hosts that stay, by their path in the zip. */
-private final Map<String, Host> files = new TreeMap<>();
+	/** The changed files of the hosts that stay, by their path in the zip. */
+	private final Map<String, Host> files = new TreeMap<>();
 
-ManualChange(Procedure procedure, Installed running, Installed wanted, Bundle bundle) {
-this.procedure = procedure; this.change = procedure.change(); this.running = running; this.wanted = wanted; this.bundle = bundle;
-for (String path : wanted.changedSince(running)) {
-running.plan().allHosts().stream().filter((host) -> path.startsWith("hosts/" + host.name() + "/")).forEach((host) -> this.files.put(path, host)); } }
+	ManualChange(Procedure procedure, Installed running, Installed wanted, Bundle bundle) {
+		this.procedure = procedure;
+		this.change = procedure.change();
+		this.running = running;
+		this.wanted = wanted;
+		this.bundle = bundle;
+		for (String path : wanted.changedSince(running)) {
+			running.plan()
+				.allHosts()
+				.stream()
+				.filter((host) -> path.startsWith("hosts/" + host.name() + "/"))
+				.forEach((host) -> this.files.put(path, host));
+		}
+	}
 
-/** The first reason why replacing files isn't enough. */
-private Optional<Message> danger() {
-Map<String, Boolean> dangers = new LinkedHashMap<>();
-dangers.put("version", this.procedure.upgrades() || this.procedure.updates());
-dangers.put("certificates", this.procedure.addsTls() || differs(InventoryFields.NAMES));
-dangers.put("roles", this.change.moves(Role.ETCD) || this.change.moves(Role.HAPROXY) || !this.change.removed().isEmpty()
-|| !this.change.stopping(Role.POSTGRESQL).isEmpty() || !this.change.added().containsAll(this.change.starting(Role.POSTGRESQL)));
-dangers.put("programs", this.change.differs(Procedure.POOLED::test) || this.change.differs(Procedure.BACKED_UP::test) || this.change.moves(Role.PGBACKREST)
-|| this.change.differs(ClusterPlan::watchdog)
-|| Stream.of(InventoryFields.S3_BUCKET, InventoryFields.S3_ENDPOINT, InventoryFields.EXTENSION_PACKAGES, InventoryFields.PRELOAD_LIBRARIES, InventoryFields.LOGICAL_SLOTS).anyMatch(this::differs));
-dangers.put("files", this.files.keySet().stream().anyMatch((path) -> reload(path).isEmpty() || !this.running.checksums().contains("  " + path + "\n")));
-return dangers.entrySet().stream().filter(Map.Entry::getValue).findFirst().map((danger) -> Message.of("unsafe", Message.of("unsafe." + danger.getKey()))); }
+	/** The first reason why replacing files isn't enough. */
+	private Optional<Message> danger() {
+		Map<String, Boolean> dangers = new LinkedHashMap<>();
+		dangers.put("version", this.procedure.upgrades() || this.procedure.updates());
+		dangers.put("certificates", this.procedure.addsTls() || differs(InventoryFields.NAMES));
+		dangers.put("roles",
+				this.change.moves(Role.ETCD) || this.change.moves(Role.HAPROXY) || !this.change.removed().isEmpty()
+						|| !this.change.stopping(Role.POSTGRESQL).isEmpty()
+						|| !this.change.added().containsAll(this.change.starting(Role.POSTGRESQL)));
+		dangers.put("programs", this.change.differs(Procedure.POOLED::test)
+				|| this.change.differs(Procedure.BACKED_UP::test) || this.change.moves(Role.PGBACKREST)
+				|| this.change.differs(ClusterPlan::watchdog)
+				|| Stream
+					.of(InventoryFields.S3_BUCKET, InventoryFields.S3_ENDPOINT, InventoryFields.EXTENSION_PACKAGES,
+							InventoryFields.PRELOAD_LIBRARIES, InventoryFields.LOGICAL_SLOTS)
+					.anyMatch(this::differs));
+		dangers.put("files", this.files.keySet()
+			.stream()
+			.anyMatch((path) -> reload(path).isEmpty() || !this.running.checksums().contains("  " + path + "\n")));
+		return dangers.entrySet()
+			.stream()
+			.filter(Map.Entry::getValue)
+			.findFirst()
+			.map((danger) -> Message.of("unsafe", Message.of("unsafe." + danger.getKey())));
+	}
 
-private boolean differs(InventoryField<?> field) { return this.change.differs((plan) -> plan.inventory().find(field)); }
+	private boolean differs(InventoryField<?> field) {
+		return this.change.differs((plan) -> plan.inventory().find(field));
+	}
 
-private static Optional<String> reload(String path) {
-return RELOADS.entrySet().stream().filter((one) -> FileChange.onHost(path).matches(one.getKey())).map(Map.Entry::getValue).max(Comparator.naturalOrder()); }
+	private static Optional<String> reload(String path) {
+		return RELOADS.entrySet()
+			.stream()
+			.filter((one) -> FileChange.onHost(path).matches(one.getKey()))
+			.map(Map.Entry::getValue)
+			.max(Comparator.naturalOrder());
+	}
 
-List<Message> byHand() {
-Map<String, Boolean> steps = new LinkedHashMap<>();
-steps.put("one-at-a-time", true);
-steps.put("old-dir", !this.procedure.sameFolder());
-steps.put("firewalld", this.change.now().shape().platform().enterpriseLinux());
-steps.put("new-replica", !this.change.added().isEmpty());
-steps.put("roles", differs(InventoryFields.DATABASE_ROLES));
-return danger().map(List::of).orElseGet(() -> steps.entrySet().stream().filter(Map.Entry::getValue).map((step) -> Message.of("by-hand." + step.getKey())).toList()); }
+	List<Message> byHand() {
+		Map<String, Boolean> steps = new LinkedHashMap<>();
+		steps.put("one-at-a-time", true);
+		steps.put("old-dir", !this.procedure.sameFolder());
+		steps.put("firewalld", this.change.now().shape().platform().enterpriseLinux());
+		steps.put("new-replica", !this.change.added().isEmpty());
+		steps.put("roles", differs(InventoryFields.DATABASE_ROLES));
+		return danger().map(List::of)
+			.orElseGet(() -> steps.entrySet()
+				.stream()
+				.filter(Map.Entry::getValue)
+				.map((step) -> Message.of("by-hand." + step.getKey()))
+				.toList());
+	}
 
-List<String> commands() {
-if (danger().isPresent()) { return List.of(); }
-List<String> commands = new ArrayList<>(List.of(this.procedure.sameFolder() ? "sh prepare.sh" : "sh prepare.sh --from OLD_DIR"));
-// cat keeps the file's owner, mode and SELinux label.
-this.files.forEach((path, host) -> commands.add(ssh(host, "cat >" + FileChange.onHost(path) + reload(path).orElseThrow()) + " <" + path));
-Map<Object, @Nullable Object> patch = patch(this.running.shared(), this.wanted.shared());
-if (!patch.isEmpty()) {
-commands.add("printf %s '" + JsonMapper.shared().writeValueAsString(patch).replace("'", "'\\''") + "' | " + patronictl("edit-config --force --apply -")); }
-for (String role : restartOrder()) {
-// Each member must first notice that it needs the restart.
-commands.add("sleep 30 && " + patronictl("restart " + this.change.now().inventory().cluster() + " --force --pending --role " + role)); }
-commands.add(patronictl("list"));
-return commands; }
+	List<String> commands() {
+		if (danger().isPresent()) {
+			return List.of();
+		}
+		List<String> commands = new ArrayList<>(
+				List.of(this.procedure.sameFolder() ? "sh prepare.sh" : "sh prepare.sh --from OLD_DIR"));
+		// cat keeps the file's owner, mode and SELinux label.
+		this.files.forEach((path, host) -> commands
+			.add(ssh(host, "cat >" + FileChange.onHost(path) + reload(path).orElseThrow()) + " <" + path));
+		Map<Object, @Nullable Object> patch = patch(this.running.shared(), this.wanted.shared());
+		if (!patch.isEmpty()) {
+			commands.add("printf %s '" + JsonMapper.shared().writeValueAsString(patch).replace("'", "'\\''") + "' | "
+					+ patronictl("edit-config --force --apply -"));
+		}
+		for (String role : restartOrder()) {
+			// Each member must first notice that it needs the restart.
+			commands.add("sleep 30 && " + patronictl(
+					"restart " + this.change.now().inventory().cluster() + " --force --pending --role " + role));
+		}
+		commands.add(patronictl("list"));
+		return commands;
+	}
 
-/** A replica can't have lower limits than its leader. */
-private List<String> restartOrder() {
-if (this.procedure.settings().restarting().isEmpty()) { return List.of(); }
-if (this.change.now().shape().single()) { return List.of("leader"); }
-return this.procedure.settings().lowered().isEmpty() ? List.of("replica", "leader") : List.of("leader", "replica"); }
+	/** A replica can't have lower limits than its leader. */
+	private List<String> restartOrder() {
+		if (this.procedure.settings().restarting().isEmpty()) {
+			return List.of();
+		}
+		if (this.change.now().shape().single()) {
+			return List.of("leader");
+		}
+		return this.procedure.settings().lowered().isEmpty() ? List.of("replica", "leader")
+				: List.of("leader", "replica");
+	}
 
-/** The differences in Patroni's format, where null removes a setting. */
-private static Map<Object, @Nullable Object> patch(Map<?, ?> then, Map<?, ?> now) {
-Map<Object, @Nullable Object> patch = new LinkedHashMap<>();
-Stream.<Object>concat(then.keySet().stream(), now.keySet().stream()).filter((key) -> !Objects.equals(then.get(key), now.get(key)))
-.forEach((key) -> patch.put(key, (then.get(key) instanceof Map<?, ?> old && now.get(key) instanceof Map<?, ?> part) ? patch(old, part) : now.get(key)));
-return patch; }
+	/** The differences in Patroni's format, where null removes a setting. */
+	private static Map<Object, @Nullable Object> patch(Map<?, ?> then, Map<?, ?> now) {
+		Map<Object, @Nullable Object> patch = new LinkedHashMap<>();
+		Stream.<Object>concat(then.keySet().stream(), now.keySet().stream())
+			.filter((key) -> !Objects.equals(then.get(key), now.get(key)))
+			.forEach((key) -> patch.put(key,
+					(then.get(key) instanceof Map<?, ?> old && now.get(key) instanceof Map<?, ?> part)
+							? patch(old, part) : now.get(key)));
+		return patch;
+	}
 
-private String patronictl(String arguments) {
-Shape shape = this.change.now().shape();
-return ssh(this.change.then().with(Role.POSTGRESQL).get(0), "set -a; . /etc/patroni_env.conf; " + (shape.hasExistingEtcd() ? ". /etc/patroni/etcd/environment; " : "") + "patronictl -c " + shape.platform().paths().patroni() + " " + arguments); }
+	private String patronictl(String arguments) {
+		Shape shape = this.change.now().shape();
+		return ssh(this.change.then().with(Role.POSTGRESQL).get(0),
+				"set -a; . /etc/patroni_env.conf; "
+						+ (shape.hasExistingEtcd() ? ". /etc/patroni/etcd/environment; " : "") + "patronictl -c "
+						+ shape.platform().paths().patroni() + " " + arguments);
+	}
 
-private static String ssh(Host host, String command) { return "ssh root@" + host.address() + " '" + command + "'"; }
+	private static String ssh(Host host, String command) {
+		return "ssh root@" + host.address() + " '" + command + "'";
+	}
 
-String postgresql() { return !restartOrder().isEmpty() ? "restart" : replaces("/etc/patroni/") ? "reload" : "none"; }
+	String postgresql() {
+		return !restartOrder().isEmpty() ? "restart" : replaces("/etc/patroni/") ? "reload" : "none";
+	}
 
-private boolean replaces(String folder) { return this.files.keySet().stream().anyMatch((path) -> path.contains(folder)); }
+	private boolean replaces(String folder) {
+		return this.files.keySet().stream().anyMatch((path) -> path.contains(folder));
+	}
 
-/** The commands restart the leader in place, where the playbooks would switch over. */
-List<Message> clients(List<Message> withPlaybooks) {
-List<Message> clients = new ArrayList<>(withPlaybooks);
-clients.replaceAll((one) -> one.key().startsWith("clients.switchover") ? Message.of("clients.restart") : one);
-if (replaces("/etc/haproxy/")) {
-clients.remove(Message.of("clients.nothing"));
-clients.add(Message.of("clients.haproxy")); }
-return danger().isPresent() ? List.of() : clients.stream().distinct().toList(); }
+	/**
+	 * The commands restart the leader in place, where the playbooks would switch over.
+	 */
+	List<Message> clients(List<Message> withPlaybooks) {
+		List<Message> clients = new ArrayList<>(withPlaybooks);
+		clients.replaceAll((one) -> one.key().startsWith("clients.switchover") ? Message.of("clients.restart") : one);
+		if (replaces("/etc/haproxy/")) {
+			clients.remove(Message.of("clients.nothing"));
+			clients.add(Message.of("clients.haproxy"));
+		}
+		return danger().isPresent() ? List.of() : clients.stream().distinct().toList();
+	}
 
-String diff() {
-Map<String, List<String>> before = Components.forHosts(this.change.then()).stream().collect(Collectors.toMap(BundleFile::path, (file) -> file.text().lines().toList()));
-return this.files.keySet().stream().flatMap((path) -> {
-List<String> old = before.getOrDefault(path, List.of());
-return UnifiedDiffUtils.generateUnifiedDiff("old/" + path, "new/" + path, old, DiffUtils.diff(old, this.bundle.file(path).text().lines().toList()), CONTEXT).stream(); }).collect(Collectors.joining("\n")); }
+	String diff() {
+		Map<String, List<String>> before = Components.forHosts(this.change.then())
+			.stream()
+			.collect(Collectors.toMap(BundleFile::path, (file) -> file.text().lines().toList()));
+		return this.files.keySet().stream().flatMap((path) -> {
+			List<String> old = before.getOrDefault(path, List.of());
+			return UnifiedDiffUtils
+				.generateUnifiedDiff("old/" + path, "new/" + path, old,
+						DiffUtils.diff(old, this.bundle.file(path).text().lines().toList()), CONTEXT)
+				.stream();
+		}).collect(Collectors.joining("\n"));
+	}
 
 }

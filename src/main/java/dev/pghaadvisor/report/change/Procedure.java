@@ -41,7 +41,7 @@ record Procedure(SiteChange change, SettingChanges settings, boolean sameFolder)
 	List<String> commands() {
 		List<String> commands = new ArrayList<>(
 				List.of((this.sameFolder && !upgrades()) ? "sh prepare.sh" : "sh prepare.sh --from OLD_DIR"));
-		if ( addsTls()) {
+		if (addsTls()) {
 			return commands;
 		}
 		commands.addAll(upgrades() ? upgrade() : bothSites());

@@ -37,12 +37,14 @@ public record Reevaluation(List<String> notes, List<Difference> differences) {
 		differences = List.copyOf(differences);
 	}
 
-	public static Reevaluation of(ReportWriter writer, EarlierReport report) { return of(writer, report, UnaryOperator.identity()); }
+	public static Reevaluation of(ReportWriter writer, EarlierReport report) {
+		return of(writer, report, UnaryOperator.identity());
+	}
 
-/**
- * @param assuming applies the assumptions that the report's author typed
- */
-public static Reevaluation of(ReportWriter writer, EarlierReport report, UnaryOperator<Recommendation> assuming) {
+	/**
+	 * @param assuming applies the assumptions that the report's author typed
+	 */
+	public static Reevaluation of(ReportWriter writer, EarlierReport report, UnaryOperator<Recommendation> assuming) {
 		Advisor advisor = writer.advisor();
 		List<String> notes = new ArrayList<>();
 		Map<String, String> answers = understood(report.answers(), advisor.questionnaire(), notes);

@@ -71,7 +71,8 @@ final class Refusals {
 		if (site.then().shape().entry() == ClientAccess.KEEPALIVED && site.renamed().isEmpty()) {
 			fixed(site, second ? "standbyVip" : "vip", (plan) -> plan.inventory().vip());
 			add(!site.differs((plan) -> plan.inventory().vip())
-					&& site.differs((plan) -> plan.inventory().virtualRouterId()), "fixed", Message.of("fixed.virtualRouterId"));
+					&& site.differs((plan) -> plan.inventory().virtualRouterId()), "fixed",
+					Message.of("fixed.virtualRouterId"));
 			fixed(site, "interface",
 					(plan) -> site.keeping(Role.KEEPALIVED).stream().map(plan::networkInterface).toList());
 		}

@@ -53,7 +53,8 @@ record SettingChanges(List<Difference> all, int version) {
 		return this.all.stream()
 			.map((one) -> new ClusterChange.ChangedValue(one.what(), one.then(), one.now(),
 					Message.of(restarts(one.what()) ? "change.needs-restart"
-							: one.what().contains(".") ? "change.needs-either" : "change.needs-reload"), null))
+							: one.what().contains(".") ? "change.needs-either" : "change.needs-reload"),
+					null))
 			.toList();
 	}
 

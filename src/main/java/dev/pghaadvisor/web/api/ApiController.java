@@ -116,7 +116,8 @@ class ApiController {
 			.orElseThrow(
 					() -> new BadRequestException(FilesParameter.INVALID.message(), List.of(FilesParameter.INVALID)));
 		Advised asked = advise(request);
-Advised advised = asked.withFiles(this.advisor, (request.getParameter(FilesParameter.NAME) != null) ? files : asked.files());
+		Advised advised = asked.withFiles(this.advisor,
+				(request.getParameter(FilesParameter.NAME) != null) ? files : asked.files());
 		Recommendation recommendation = advised.recommendation();
 		if (!recommendation.hasBundle()) {
 			throw new NoBundleException(recommendation);
@@ -148,13 +149,16 @@ Advised advised = asked.withFiles(this.advisor, (request.getParameter(FilesParam
 	@PostMapping(path = "/diff", consumes = MediaType.APPLICATION_JSON_VALUE)
 	ClusterChange diff(HttpServletRequest request) throws IOException {
 		List<ClusterRequest> sides = ApiRequest.readPair(request);
-		BundleKind files = sides.get(0).files(); ClusterPlan running = plan(sides.get(0), files);
+		BundleKind files = sides.get(0).files();
+		ClusterPlan running = plan(sides.get(0), files);
 		return Changes.between(this.advisor, Installed.of(running),
 				plan(Continuation.of(sides.get(1), this.advisor.ruleBook(), running), files), false);
 	}
 
 	private ClusterPlan plan(ClusterRequest request, BundleKind files) {
-		Recommendation recommendation = Advised.of(this.advisor, request).withFiles(this.advisor, files).recommendation();
+		Recommendation recommendation = Advised.of(this.advisor, request)
+			.withFiles(this.advisor, files)
+			.recommendation();
 		return Optional.ofNullable(recommendation.plan()).orElseThrow(() -> new NoBundleException(recommendation));
 	}
 

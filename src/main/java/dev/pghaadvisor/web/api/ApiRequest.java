@@ -125,11 +125,16 @@ final class ApiRequest {
 		}
 		root.propertyNames()
 			.stream()
-			.filter((name) -> !FIELDS.contains(name) && !name.equals(RULES_VERSION) && !name.equals(FilesParameter.NAME))
+			.filter((name) -> !FIELDS.contains(name) && !name.equals(RULES_VERSION)
+					&& !name.equals(FilesParameter.NAME))
 			.forEach((name) -> errors.add(new InputError(Printable.of(name), "This field doesn't exist", FIELDS)));
-		Optional<BundleKind> files = root.has(FilesParameter.NAME) ? Named.find(BundleKind.class, root.path(FilesParameter.NAME).asString("")) : Optional.of(BundleKind.FULL);
-if (files.isEmpty()) { errors.add(FilesParameter.INVALID); }
-Map<String, String> answers = answers(root.path("answers"), errors);
+		Optional<BundleKind> files = root.has(FilesParameter.NAME)
+				? Named.find(BundleKind.class, root.path(FilesParameter.NAME).asString(""))
+				: Optional.of(BundleKind.FULL);
+		if (files.isEmpty()) {
+			errors.add(FilesParameter.INVALID);
+		}
+		Map<String, String> answers = answers(root.path("answers"), errors);
 		Map<String, Object> inventory = inventory(root.path("inventory"), errors);
 		if (!errors.isEmpty()) {
 			throw new BadRequestException("The request doesn't match the documented format.",

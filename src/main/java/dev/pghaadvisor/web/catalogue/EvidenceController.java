@@ -47,7 +47,8 @@ class EvidenceController {
 	}
 
 	@GetMapping("/evidence")
-	String evidence(Model model, Locale locale) { model.addAttribute("sizes", new SizeNames(locale));
+	String evidence(Model model, Locale locale) {
+		model.addAttribute("sizes", new SizeNames(locale));
 		model.addAllAttributes(this.tables.get());
 		return "evidence";
 	}

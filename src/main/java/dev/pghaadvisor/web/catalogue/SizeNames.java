@@ -8,9 +8,13 @@ import dev.pghaadvisor.text.Message;
 /** Spells out the size ids in the titles of recordings. */
 record SizeNames(Locale locale) {
 
-private static final Pattern ID = Pattern.compile("\\b(simple|full)-([0-9]+)(w?)\\b(?!-)");
+	private static final Pattern ID = Pattern.compile("\\b(simple|full)-([0-9]+)(w?)\\b(?!-)");
 
-public String spelled(String title) {
-return ID.matcher(title).replaceAll((id) -> Message.of("size-name." + id.group(1) + id.group(3), id.group(2)).in(this.locale).orElseThrow()); }
+	public String spelled(String title) {
+		return ID.matcher(title)
+			.replaceAll((id) -> Message.of("size-name." + id.group(1) + id.group(3), id.group(2))
+				.in(this.locale)
+				.orElseThrow());
+	}
 
 }

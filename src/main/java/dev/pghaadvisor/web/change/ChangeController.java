@@ -94,8 +94,10 @@ class ChangeController {
 					response));
 		if (form.containsKey("create") || form.containsKey("download")) {
 			ClusterChange change = draft.change(this.advisor);
-			if (change.refusals().isEmpty() && form.containsKey("download")) { return Downloads.zip(this.writer.bundle(draft.wanted(), change)); }
-if (change.refusals().isEmpty() && stored(draft, change, model, response)) {
+			if (change.refusals().isEmpty() && form.containsKey("download")) {
+				return Downloads.zip(this.writer.bundle(draft.wanted(), change));
+			}
+			if (change.refusals().isEmpty() && stored(draft, change, model, response)) {
 				return "created";
 			}
 		}
@@ -122,10 +124,13 @@ if (change.refusals().isEmpty() && stored(draft, change, model, response)) {
 
 	private PendingChange read(MultiValueMap<String, String> form) {
 		ClusterRequest running = PendingChange.request(Objects.toString(form.getFirst("running"), ""));
-// Reports and older zips don't say which kind was installed, so the user can.
-PendingChange draft = PendingChange.of(this.advisor, running, Named.find(BundleKind.class, Objects.toString(form.getFirst(FilesParameter.NAME), "")).orElse(running.files()));
+		// Reports and older zips don't say which kind was installed, so the user can.
+		PendingChange draft = PendingChange.of(this.advisor, running,
+				Named.find(BundleKind.class, Objects.toString(form.getFirst(FilesParameter.NAME), ""))
+					.orElse(running.files()));
 		String wanted = form.getFirst("wanted");
-		return (wanted == null || form.containsKey("undo")) ? draft : draft.with(this.advisor, PendingChange.request(wanted));
+		return (wanted == null || form.containsKey("undo")) ? draft
+				: draft.with(this.advisor, PendingChange.request(wanted));
 	}
 
 	private Optional<PendingChange> attempt(Supplier<PendingChange> work, Model model, HttpServletResponse response) {
@@ -149,8 +154,9 @@ PendingChange draft = PendingChange.of(this.advisor, running, Named.find(BundleK
 		model.addAttribute("draft", draft);
 		model.addAttribute("plan", draft.plan());
 		model.addAttribute("resendTo", "/change");
-model.addAttribute("otherKind", draft.running().shape().platform().smallZip() || SmallZip.of(draft.wanted()).offered());
-model.addAttribute("typed", typed);
+		model.addAttribute("otherKind",
+				draft.running().shape().platform().smallZip() || SmallZip.of(draft.wanted()).offered());
+		model.addAttribute("typed", typed);
 		model.addAttribute("change",
 				draft.runningText().equals(draft.wantedText()) ? null : draft.change(this.advisor));
 		model.addAttribute("drawing", this.writer.sections(draft.wanted()).brief().drawing());

@@ -16,16 +16,23 @@ import dev.pghaadvisor.web.input.TypedInventory;
  */
 record LabelledError(int host, String label, String sentence) {
 
-private static final Pattern OF_HOST = Pattern.compile("hosts\\[([0-9]{1,4})\\][.](.+)");
+	private static final Pattern OF_HOST = Pattern.compile("hosts\\[([0-9]{1,4})\\][.](.+)");
 
-private static final int MOST_OPTIONS = 12;
+	private static final int MOST_OPTIONS = 12;
 
-static List<LabelledError> of(List<InputError> errors, Questionnaire questionnaire) { return errors.stream().map((error) -> of(error, questionnaire)).toList(); }
+	static List<LabelledError> of(List<InputError> errors, Questionnaire questionnaire) {
+		return errors.stream().map((error) -> of(error, questionnaire)).toList();
+	}
 
-private static LabelledError of(InputError error, Questionnaire questionnaire) {
-String sentence = TypedInventory.inWords(error.message()) + "." + ((error.valid().isEmpty() || error.valid().size() > MOST_OPTIONS) ? "" : " Enter " + String.join(", ", error.valid()) + ".");
-Matcher host = OF_HOST.matcher(error.field());
-return host.matches() ? new LabelledError(Integer.parseInt(host.group(1)) + 1, FieldLabels.ofHost(host.group(2)), sentence)
-: new LabelledError(0, FieldLabels.of(error.field().replaceFirst("[\\[.].*", ""), questionnaire), sentence); }
+	private static LabelledError of(InputError error, Questionnaire questionnaire) {
+		String sentence = TypedInventory.inWords(error.message()) + "."
+				+ ((error.valid().isEmpty() || error.valid().size() > MOST_OPTIONS) ? ""
+						: " Enter " + String.join(", ", error.valid()) + ".");
+		Matcher host = OF_HOST.matcher(error.field());
+		return host.matches()
+				? new LabelledError(Integer.parseInt(host.group(1)) + 1, FieldLabels.ofHost(host.group(2)), sentence)
+				: new LabelledError(0, FieldLabels.of(error.field().replaceFirst("[\\[.].*", ""), questionnaire),
+						sentence);
+	}
 
 }

@@ -31,9 +31,11 @@ import org.springframework.web.server.ResponseStatusException;
  */
 record PendingChange(ClusterPlan running, Recommendation wanted) {
 
-	static PendingChange of(Advisor advisor, ClusterRequest request) { return of(advisor, request, request.files()); }
+	static PendingChange of(Advisor advisor, ClusterRequest request) {
+		return of(advisor, request, request.files());
+	}
 
-static PendingChange of(Advisor advisor, ClusterRequest request, BundleKind files) {
+	static PendingChange of(Advisor advisor, ClusterRequest request, BundleKind files) {
 		Recommendation recommendation = consult(advisor, request, files);
 		return new PendingChange(Objects.requireNonNull(recommendation.plan()), recommendation);
 	}
@@ -53,7 +55,8 @@ static PendingChange of(Advisor advisor, ClusterRequest request, BundleKind file
 	}
 
 	PendingChange with(Advisor advisor, ClusterRequest request) {
-		return new PendingChange(this.running, consult(advisor, Continuation.of(request, advisor.ruleBook(), this.running), this.running.shape().platform().kind()));
+		return new PendingChange(this.running, consult(advisor,
+				Continuation.of(request, advisor.ruleBook(), this.running), this.running.shape().platform().kind()));
 	}
 
 	private static Recommendation consult(Advisor advisor, ClusterRequest request, BundleKind files) {
@@ -87,7 +90,7 @@ static PendingChange of(Advisor advisor, ClusterRequest request, BundleKind file
 	public Map<String, String> unbuilt() {
 		Map<String, String> fields = new LinkedHashMap<>(this.wanted.settled());
 		fields.putAll(TypedInventory.fields(Built.forgotten(plan().record())));
-fields.put(CarriedOver.FIELD, CarriedOver.names(this.wanted.advice().answers().questionnaire(), List.of()));
+		fields.put(CarriedOver.FIELD, CarriedOver.names(this.wanted.advice().answers().questionnaire(), List.of()));
 		return fields;
 	}
 

@@ -25,29 +25,36 @@ import org.springframework.web.server.ResponseStatusException;
 @Component
 public class Downloads {
 
-private final ReportWriter writer;
+	private final ReportWriter writer;
 
-Downloads(ReportWriter writer) { this.writer = writer; }
+	Downloads(ReportWriter writer) {
+		this.writer = writer;
+	}
 
-/** The kind of zip that the request asks for. */
-public ResponseEntity<byte[]> zip(Recommendation full, HttpServletRequest request) {
-Recommendation recommendation;
-try { recommendation = this.writer.advisor().withFiles(full, FilesParameter.of(request)); }
-catch (SmallZip.RefusedException ex) {
-ErrorPages.explain(String.valueOf(ex.getMessage()), request);
-throw new ResponseStatusException(HttpStatus.NOT_FOUND); }
-if (!recommendation.hasBundle()) {
+	/** The kind of zip that the request asks for. */
+	public ResponseEntity<byte[]> zip(Recommendation full, HttpServletRequest request) {
+		Recommendation recommendation;
+		try {
+			recommendation = this.writer.advisor().withFiles(full, FilesParameter.of(request));
+		}
+		catch (SmallZip.RefusedException ex) {
+			ErrorPages.explain(String.valueOf(ex.getMessage()), request);
+			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
+		}
+		if (!recommendation.hasBundle()) {
 			ErrorPages.explain("There are no files for these answers. " + recommendation.blockedBecause(), request);
 			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
 		}
-		return zip(this.writer.bundle(recommendation)); }
+		return zip(this.writer.bundle(recommendation));
+	}
 
-public static ResponseEntity<byte[]> zip(Bundle bundle) {
+	public static ResponseEntity<byte[]> zip(Bundle bundle) {
 		return ResponseEntity.ok()
 			.contentType(new MediaType("application", "zip"))
 			.header(HttpHeaders.CONTENT_DISPOSITION,
 					ContentDisposition.attachment().filename(bundle.name() + ".zip").build().toString())
-			.body(bundle.zip());}
+			.body(bundle.zip());
+	}
 
 	public SortedMap<String, byte[]> files(Recommendation recommendation) {
 		if (!recommendation.hasBundle()) {
@@ -58,15 +65,16 @@ public static ResponseEntity<byte[]> zip(Bundle bundle) {
 		return files;
 	}
 
-public static ResponseEntity<byte[]> text(Map<String, byte[]> files, String path) {
-byte[] file = files.get(path.replaceFirst("^/", ""));
-if (file == null) {
+	public static ResponseEntity<byte[]> text(Map<String, byte[]> files, String path) {
+		byte[] file = files.get(path.replaceFirst("^/", ""));
+		if (file == null) {
 			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
 		}
 		String name = path.substring(path.lastIndexOf('/') + 1);
 		return ResponseEntity.ok()
 			.contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
 			.header(HttpHeaders.CONTENT_DISPOSITION, ContentDisposition.inline().filename(name).build().toString())
-			.body(file);}
+			.body(file);
+	}
 
 }

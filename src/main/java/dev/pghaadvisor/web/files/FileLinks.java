@@ -11,9 +11,9 @@ package dev.pghaadvisor.web.files;
 public record FileLinks(String pages, String raw, String query, String answers) {
 
 	/** For files with typed hosts, which have no URL. */
-public static final FileLinks NONE = new FileLinks("", "", "", "");
+	public static final FileLinks NONE = new FileLinks("", "", "", "");
 
-/** Link to a file's page. */
+	/** Link to a file's page. */
 	public String page(String path) {
 		return this.pages + path + this.query;
 	}

@@ -97,7 +97,7 @@ class FilesController {
 
 	@GetMapping("/advice/bundle.zip")
 	ResponseEntity<byte[]> zip(@RequestParam MultiValueMap<String, String> query, HttpServletRequest request) {
-		
+
 		MultiValueMap<String, String> answers = new LinkedMultiValueMap<>(query);
 		answers.remove(FilesParameter.NAME);
 		return this.downloads.zip(recommendation(answers), request);
@@ -114,7 +114,7 @@ class FilesController {
 				.forEach((field) -> built.put(field, answers.remove(field)));
 		}
 		Optional.ofNullable(answers.remove(StatedSize.FIELD)).ifPresent((size) -> built.put(StatedSize.FIELD, size));
-return AssumptionForm.applied(this.advisor, this.advisor.consult(answers, built), query);
+		return AssumptionForm.applied(this.advisor, this.advisor.consult(answers, built), query);
 	}
 
 	private Recommendation consult(GivenAnswers given) {
@@ -133,8 +133,6 @@ return AssumptionForm.applied(this.advisor, this.advisor.consult(answers, built)
 		ErrorPages.send(ex.errors(), request, response);
 	}
 
-
-
 	private static boolean isBesideAnswers(String name) {
 		return BESIDE_ANSWERS.contains(name) || name.startsWith("assume-") || name.equals(FactsCode.PARAMETER);
 	}
@@ -144,7 +142,5 @@ return AssumptionForm.applied(this.advisor, this.advisor.consult(answers, built)
 		answers.keySet().removeIf(FilesController::isBesideAnswers);
 		return GivenAnswers.of(this.advisor.questionnaire(), answers);
 	}
-
-
 
 }

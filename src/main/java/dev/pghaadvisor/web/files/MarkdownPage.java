@@ -40,9 +40,12 @@ final class MarkdownPage {
 		return html(markdown, (link) -> {
 			String path = link.getDestination().split("#", 2)[0];
 			if (paths.contains(path) && links.equals(FileLinks.NONE)) {
-while (link.getFirstChild() != null) { link.insertBefore(link.getFirstChild()); }
-link.unlink(); }
-else if (paths.contains(path)) {
+				while (link.getFirstChild() != null) {
+					link.insertBefore(link.getFirstChild());
+				}
+				link.unlink();
+			}
+			else if (paths.contains(path)) {
 				link.setDestination(links.unmarked(path) + link.getDestination().substring(path.length()));
 			}
 		});

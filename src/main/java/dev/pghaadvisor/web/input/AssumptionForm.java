@@ -30,7 +30,8 @@ import org.springframework.util.MultiValueMap;
  * @param typed the user's valid numbers that differ from the defaults
  * @param canonical whether the query string is minimal
  */
-public record AssumptionForm(List<Group> groups, Map<String, String> carried, TypedAssumptions typed, boolean canonical) {
+public record AssumptionForm(List<Group> groups, Map<String, String> carried, TypedAssumptions typed,
+		boolean canonical) {
 
 	private static final String PREFIX = "assume-";
 
@@ -73,10 +74,12 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 	}
 
 	/** Judges a cluster with the assumptions among the parameters. */
-public static Recommendation applied(Advisor advisor, Recommendation recommendation, MultiValueMap<String, String> query) {
-return advisor.assuming(recommendation, of(recommendation.plan(), query).typed()); }
+	public static Recommendation applied(Advisor advisor, Recommendation recommendation,
+			MultiValueMap<String, String> query) {
+		return advisor.assuming(recommendation, of(recommendation.plan(), query).typed());
+	}
 
-/** A link's parameters without the assumptions. */
+	/** A link's parameters without the assumptions. */
 	public static MultiValueMap<String, String> without(MultiValueMap<String, String> query) {
 		MultiValueMap<String, String> rest = new LinkedMultiValueMap<>(query);
 		rest.keySet().removeAll(names());

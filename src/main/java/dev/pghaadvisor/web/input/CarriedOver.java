@@ -18,39 +18,61 @@ import dev.pghaadvisor.request.Printable;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 
-/** A value of an older report or an answers.yaml, which doesn't say whether the user entered it. */
+/**
+ * A value of an older report or an answers.yaml, which doesn't say whether the user
+ * entered it.
+ */
 public record CarriedOver(String name, String label, String value, boolean answer) {
 
-/** The form field that lists the names of such values. */
-public static final String FIELD = "carriedOver";
+	/** The form field that lists the names of such values. */
+	public static final String FIELD = "carriedOver";
 
-/** The button that drops the values that it lists. */
-private static final String AGAIN = "deriveAgain";
+	/** The button that drops the values that it lists. */
+	private static final String AGAIN = "deriveAgain";
 
-private static final List<InventoryField<?>> DERIVED = List.of(InventoryFields.APPLICATION_CIDRS, InventoryFields.MONITORING_CIDRS,
-InventoryFields.VIRTUAL_ROUTER_ID, InventoryFields.DATABASE_MEMORY_GB, InventoryFields.DATABASE_CORES, InventoryFields.WAL_DISK_GB);
+	private static final List<InventoryField<?>> DERIVED = List.of(InventoryFields.APPLICATION_CIDRS,
+			InventoryFields.MONITORING_CIDRS, InventoryFields.VIRTUAL_ROUTER_ID, InventoryFields.DATABASE_MEMORY_GB,
+			InventoryFields.DATABASE_CORES, InventoryFields.WAL_DISK_GB);
 
-/** Names the values that the advisor might have derived, except those known to be the user's. */
-public static String names(Questionnaire questionnaire, Collection<String> entered) {
-Answers wizard = Answers.of(questionnaire, Derive.wizardDefaults(questionnaire));
-return Stream.concat(questionnaire.prompts().stream().map(Prompt::question).filter(wizard::derives), DERIVED.stream().map(InventoryField::id))
-.filter((name) -> !entered.contains(name)).collect(Collectors.joining(" ")); }
+	/**
+	 * Names the values that the advisor might have derived, except those known to be the
+	 * user's.
+	 */
+	public static String names(Questionnaire questionnaire, Collection<String> entered) {
+		Answers wizard = Answers.of(questionnaire, Derive.wizardDefaults(questionnaire));
+		return Stream
+			.concat(questionnaire.prompts().stream().map(Prompt::question).filter(wizard::derives),
+					DERIVED.stream().map(InventoryField::id))
+			.filter((name) -> !entered.contains(name))
+			.collect(Collectors.joining(" "));
+	}
 
-public static List<CarriedOver> in(Draft draft) {
-MultiValueMap<String, String> typed = draft.table().fields();
-List<String> names = Typed.list(Objects.toString(typed.getFirst(FIELD), ""));
-Answers answers = draft.given().answers();
-return Stream.concat(answers.questionnaire().prompts().stream().filter((prompt) -> names.contains(prompt.question()))
-.map((prompt) -> new CarriedOver(prompt.question(), prompt.label(), answers.answer(prompt.question()).option().label(), true)),
-DERIVED.stream().filter((field) -> names.contains(field.id()) && typed.containsKey(field.id()))
-.map((field) -> new CarriedOver(field.id(), field.label(), Printable.seen(String.valueOf(typed.getFirst(field.id()))), false))).toList(); }
+	public static List<CarriedOver> in(Draft draft) {
+		MultiValueMap<String, String> typed = draft.table().fields();
+		List<String> names = Typed.list(Objects.toString(typed.getFirst(FIELD), ""));
+		Answers answers = draft.given().answers();
+		return Stream.concat(
+				answers.questionnaire()
+					.prompts()
+					.stream()
+					.filter((prompt) -> names.contains(prompt.question()))
+					.map((prompt) -> new CarriedOver(prompt.question(), prompt.label(),
+							answers.answer(prompt.question()).option().label(), true)),
+				DERIVED.stream()
+					.filter((field) -> names.contains(field.id()) && typed.containsKey(field.id()))
+					.map((field) -> new CarriedOver(field.id(), field.label(),
+							Printable.seen(String.valueOf(typed.getFirst(field.id()))), false)))
+			.toList();
+	}
 
-static MultiValueMap<String, String> derivedAgain(MultiValueMap<String, String> form) {
-MultiValueMap<String, String> typed = new LinkedMultiValueMap<>(form);
-String names = form.getFirst(AGAIN);
-if (names != null) {
-Typed.list(names).forEach(typed::remove);
-typed.set(Derive.KEY, Derive.ALL.id()); }
-return typed; }
+	static MultiValueMap<String, String> derivedAgain(MultiValueMap<String, String> form) {
+		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>(form);
+		String names = form.getFirst(AGAIN);
+		if (names != null) {
+			Typed.list(names).forEach(typed::remove);
+			typed.set(Derive.KEY, Derive.ALL.id());
+		}
+		return typed;
+	}
 
 }

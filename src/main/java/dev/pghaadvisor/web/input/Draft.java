@@ -15,65 +15,97 @@ import dev.pghaadvisor.rules.Design;
 import org.springframework.util.MultiValueMap;
 
 /**
- * What the user has entered, and the cluster that follows from it. The pages, the preview, the zips and the link all take their cluster from here.
+ * What the user has entered, and the cluster that follows from it. The pages, the
+ * preview, the zips and the link all take their cluster from here.
  *
  * @param recommendation the result, which has example hosts while there are errors
  * @param errors what must be corrected before there are files or a link
  */
-public record Draft(GivenAnswers given, HostTable table, AssumptionForm assumptions, Recommendation recommendation, List<InputError> errors) {
+public record Draft(GivenAnswers given, HostTable table, AssumptionForm assumptions, Recommendation recommendation,
+		List<InputError> errors) {
 
-public Draft { errors = List.copyOf(errors); }
+	public Draft {
+		errors = List.copyOf(errors);
+	}
 
-/** The entries that can go into a URL. */
-public Map<String, String> parameters() {
-Map<String, String> parameters = this.given.carried();
-parameters.putAll(this.assumptions.carried());
-return parameters; }
+	/** The entries that can go into a URL. */
+	public Map<String, String> parameters() {
+		Map<String, String> parameters = this.given.carried();
+		parameters.putAll(this.assumptions.carried());
+		return parameters;
+	}
 
-/** The parameters of the routes for files, which only derive the hardware on request. */
-public Map<String, String> forFiles() {
-Map<String, String> parameters = this.given.forFiles();
-parameters.putAll(this.assumptions.carried());
-return parameters; }
+	/**
+	 * The parameters of the routes for files, which only derive the hardware on request.
+	 */
+	public Map<String, String> forFiles() {
+		Map<String, String> parameters = this.given.forFiles();
+		parameters.putAll(this.assumptions.carried());
+		return parameters;
+	}
 
-/** All entries as form fields. Derived values are left out, so that they follow later changes. */
-public Map<String, String> fields() { return with(ownFields()); }
+	/**
+	 * All entries as form fields. Derived values are left out, so that they follow later
+	 * changes.
+	 */
+	public Map<String, String> fields() {
+		return with(ownFields());
+	}
 
-/** Returns whether a URL can hold every entry. */
-public boolean fitsInLink() { return ownFields().isEmpty(); }
+	/** Returns whether a URL can hold every entry. */
+	public boolean fitsInLink() {
+		return ownFields().isEmpty();
+	}
 
-/** The entries to store with a report, which reveal no more than that report does. */
-public Map<String, String> shared(boolean withAddresses) {
-ClusterPlan plan = this.recommendation.plan();
-return with((plan != null) ? new EnteredFields(sheet(plan)).shared(plan, withAddresses) : Map.of()); }
+	/** The entries to store with a report, which reveal no more than that report does. */
+	public Map<String, String> shared(boolean withAddresses) {
+		ClusterPlan plan = this.recommendation.plan();
+		return with((plan != null) ? new EnteredFields(sheet(plan)).shared(plan, withAddresses) : Map.of());
+	}
 
-private Map<String, String> with(Map<String, String> own) {
-Map<String, String> fields = forFiles();
-fields.putAll(own);
-fields.putIfAbsent(Built.DESIGN, this.recommendation.keepsEarlierDesign() ? Design.SIMPLE.id() : Built.RECOMMENDED);
-return fields; }
+	private Map<String, String> with(Map<String, String> own) {
+		Map<String, String> fields = forFiles();
+		fields.putAll(own);
+		fields.putIfAbsent(Built.DESIGN,
+				this.recommendation.keepsEarlierDesign() ? Design.SIMPLE.id() : Built.RECOMMENDED);
+		return fields;
+	}
 
-private Map<String, String> ownFields() {
-ClusterPlan plan = this.recommendation.plan();
-return (plan == null || this.table.fields().isEmpty()) ? TypedInventory.kept(this.table.fields()) : new EnteredFields(sheet(plan)).all(); }
+	private Map<String, String> ownFields() {
+		ClusterPlan plan = this.recommendation.plan();
+		return (plan == null || this.table.fields().isEmpty()) ? TypedInventory.kept(this.table.fields())
+				: new EnteredFields(sheet(plan)).all();
+	}
 
-/** The answers for the wizard, whose suggestions must be those that the cluster got. */
-public GivenAnswers suggested() {
-Answers answers = this.given.answers();
-Map<String, String> chosen = new HashMap<>(this.recommendation.advice().answers().options());
-chosen.keySet().removeIf((question) -> !answers.questionnaire().prompt(question).follows(answers));
-return new GivenAnswers(answers.adjusted(chosen), this.given.built(), this.given.replaced(), this.given.canonical()); }
+	/**
+	 * The answers for the wizard, whose suggestions must be those that the cluster got.
+	 */
+	public GivenAnswers suggested() {
+		Answers answers = this.given.answers();
+		Map<String, String> chosen = new HashMap<>(this.recommendation.advice().answers().options());
+		chosen.keySet().removeIf((question) -> !answers.questionnaire().prompt(question).follows(answers));
+		return new GivenAnswers(answers.adjusted(chosen), this.given.built(), this.given.replaced(),
+				this.given.canonical());
+	}
 
-/** The hosts as the form shows them. */
-public HostSheet sheet(ClusterPlan plan) {
-MultiValueMap<String, String> typed = this.table.fields();
-HostSheet sheet = Objects.requireNonNullElseGet(this.table.sheet(), () -> HostSheet.of(typed, plan));
-sheet.typed().keySet().removeAll(this.given.built().keySet());
-if (!this.recommendation.keepsEarlierDesign()) { return sheet; }
-sheet.typed().set(Built.DESIGN, Design.SIMPLE.id());
-return (this.table.sheet() == null && !typed.containsKey("hosts[0].roles")) ? sheet.suggesting(plan) : sheet; }
+	/** The hosts as the form shows them. */
+	public HostSheet sheet(ClusterPlan plan) {
+		MultiValueMap<String, String> typed = this.table.fields();
+		HostSheet sheet = Objects.requireNonNullElseGet(this.table.sheet(), () -> HostSheet.of(typed, plan));
+		sheet.typed().keySet().removeAll(this.given.built().keySet());
+		if (!this.recommendation.keepsEarlierDesign()) {
+			return sheet;
+		}
+		sheet.typed().set(Built.DESIGN, Design.SIMPLE.id());
+		return (this.table.sheet() == null && !typed.containsKey("hosts[0].roles")) ? sheet.suggesting(plan) : sheet;
+	}
 
-/** Returns whether the entries are valid, and the user has seen how they were understood. */
-public boolean isReady() { return this.errors.isEmpty() && this.given.replaced().isEmpty() && !this.table.needsLook(); }
+	/**
+	 * Returns whether the entries are valid, and the user has seen how they were
+	 * understood.
+	 */
+	public boolean isReady() {
+		return this.errors.isEmpty() && this.given.replaced().isEmpty() && !this.table.needsLook();
+	}
 
 }

@@ -26,57 +26,78 @@ import org.springframework.util.StringUtils;
 @Component
 public class Drafts {
 
-/** A button whose value is the link to other answers. Unlike that link, it keeps the hosts. */
-private static final String INSTEAD = "instead";
+	/**
+	 * A button whose value is the link to other answers. Unlike that link, it keeps the
+	 * hosts.
+	 */
+	private static final String INSTEAD = "instead";
 
-private final Advisor advisor;
+	private final Advisor advisor;
 
-Drafts(Advisor advisor) { this.advisor = advisor; }
+	Drafts(Advisor advisor) {
+		this.advisor = advisor;
+	}
 
-public Draft ofLink(GivenAnswers given, MultiValueMap<String, String> query) {
-return draft(given, HostTable.of(new LinkedMultiValueMap<>()), query, this.advisor.consult(given.onPage(), given.built()), List.of()); }
+	public Draft ofLink(GivenAnswers given, MultiValueMap<String, String> query) {
+		return draft(given, HostTable.of(new LinkedMultiValueMap<>()), query,
+				this.advisor.consult(given.onPage(), given.built()), List.of());
+	}
 
-public Draft ofForm(MultiValueMap<String, String> form) {
-MultiValueMap<String, String> typed = CarriedOver.derivedAgain(withOtherAnswers(form));
-return ofForm(GivenAnswers.among(this.advisor.questionnaire(), typed), typed); }
+	public Draft ofForm(MultiValueMap<String, String> form) {
+		MultiValueMap<String, String> typed = CarriedOver.derivedAgain(withOtherAnswers(form));
+		return ofForm(GivenAnswers.among(this.advisor.questionnaire(), typed), typed);
+	}
 
-public Draft ofForm(GivenAnswers given, MultiValueMap<String, String> typed) { return read(given, given.onPage(), typed); }
+	public Draft ofForm(GivenAnswers given, MultiValueMap<String, String> typed) {
+		return read(given, given.onPage(), typed);
+	}
 
-/** Programs also post reports. They keep the released hardware, unless they send derive as the pages do. */
-public Draft toStore(MultiValueMap<String, String> typed) {
-GivenAnswers given = GivenAnswers.among(this.advisor.questionnaire(), typed);
-return read(given, given.asked(), typed); }
+	/**
+	 * Programs also post reports. They keep the released hardware, unless they send
+	 * derive as the pages do.
+	 */
+	public Draft toStore(MultiValueMap<String, String> typed) {
+		GivenAnswers given = GivenAnswers.among(this.advisor.questionnaire(), typed);
+		return read(given, given.asked(), typed);
+	}
 
-private MultiValueMap<String, String> withOtherAnswers(MultiValueMap<String, String> form) {
-MultiValueMap<String, String> typed = new LinkedMultiValueMap<>(form);
-Optional.ofNullable(form.getFirst(INSTEAD)).flatMap(GivenAnswers::parameters).ifPresent((other) -> {
-typed.clear();
-typed.setAll(TypedInventory.kept(form));
-typed.set(Built.DESIGN, Built.RECOMMENDED);
-typed.putAll(other); });
-return typed; }
+	private MultiValueMap<String, String> withOtherAnswers(MultiValueMap<String, String> form) {
+		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>(form);
+		Optional.ofNullable(form.getFirst(INSTEAD)).flatMap(GivenAnswers::parameters).ifPresent((other) -> {
+			typed.clear();
+			typed.setAll(TypedInventory.kept(form));
+			typed.set(Built.DESIGN, Built.RECOMMENDED);
+			typed.putAll(other);
+		});
+		return typed;
+	}
 
-private Draft read(GivenAnswers given, Map<String, String> answers, MultiValueMap<String, String> typed) {
-HostTable table = HostTable.of(typed, (hosts) -> {
-Map<String, Object> inventory = new LinkedHashMap<>(given.built());
-inventory.computeIfAbsent(Built.DESIGN, typed::getFirst);
-inventory.putAll(hosts);
-return this.advisor.evaluate(given.onPage(), inventory).plan(); });
-List<InputError> errors = new ArrayList<>(TypedCoverPage.errors(typed));
-errors.addAll(table.gaps());
-Recommendation recommendation;
-try { recommendation = this.advisor.consult(answers, TypedInventory.json(table.fields())); }
-catch (InvalidInventoryException ex) {
-errors.addAll(ex.errors());
-recommendation = withExamples(given, table); }
-table.questions().forEach((asked) -> errors.removeIf((error) -> error.field().equals(asked.field())));
-errors.addAll(table.questions());
-return draft(given, table, typed, recommendation, errors); }
+	private Draft read(GivenAnswers given, Map<String, String> answers, MultiValueMap<String, String> typed) {
+		HostTable table = HostTable.of(typed, (hosts) -> {
+			Map<String, Object> inventory = new LinkedHashMap<>(given.built());
+			inventory.computeIfAbsent(Built.DESIGN, typed::getFirst);
+			inventory.putAll(hosts);
+			return this.advisor.evaluate(given.onPage(), inventory).plan();
+		});
+		List<InputError> errors = new ArrayList<>(TypedCoverPage.errors(typed));
+		errors.addAll(table.gaps());
+		Recommendation recommendation;
+		try {
+			recommendation = this.advisor.consult(answers, TypedInventory.json(table.fields()));
+		}
+		catch (InvalidInventoryException ex) {
+			errors.addAll(ex.errors());
+			recommendation = withExamples(given, table);
+		}
+		table.questions().forEach((asked) -> errors.removeIf((error) -> error.field().equals(asked.field())));
+		errors.addAll(table.questions());
+		return draft(given, table, typed, recommendation, errors);
+	}
 
-/** Replaces the user's hosts with examples that have the same roles. */
-private Recommendation withExamples(GivenAnswers given, HostTable table) {
-MultiValueMap<String, String> typed = table.fields();
-Map<String, Object> inventory = new LinkedHashMap<>(TypedInventory.json(typed));
+	/** Replaces the user's hosts with examples that have the same roles. */
+	private Recommendation withExamples(GivenAnswers given, HostTable table) {
+		MultiValueMap<String, String> typed = table.fields();
+		Map<String, Object> inventory = new LinkedHashMap<>(TypedInventory.json(typed));
 		inventory.computeIfPresent("hosts", (name, hosts) -> (hosts instanceof List<?> list) ? list.stream()
 			.map((host) -> Map.of(StatedRoles.FIELD, Objects.toString(((Map<?, ?>) host).get(StatedRoles.FIELD), "")))
 			.toList() : List.of());
@@ -91,12 +112,19 @@ Map<String, Object> inventory = new LinkedHashMap<>(TypedInventory.json(typed));
 		if (table.sheet() != null) {
 			inventory.putAll(table.sheet().exampleStandby());
 		}
-try { return this.advisor.consult(given.onPage(), inventory); }
-catch (InvalidInventoryException ex) {
-return this.advisor.consult(given.onPage(), GivenAnswers.among(this.advisor.questionnaire(), typed).built()); } }
+		try {
+			return this.advisor.consult(given.onPage(), inventory);
+		}
+		catch (InvalidInventoryException ex) {
+			return this.advisor.consult(given.onPage(),
+					GivenAnswers.among(this.advisor.questionnaire(), typed).built());
+		}
+	}
 
-private Draft draft(GivenAnswers given, HostTable table, MultiValueMap<String, String> typed, Recommendation recommendation, List<InputError> errors) {
-AssumptionForm assumptions = AssumptionForm.of(recommendation.plan(), typed);
-return new Draft(given, table, assumptions, this.advisor.assuming(recommendation, assumptions.typed()), errors); }
+	private Draft draft(GivenAnswers given, HostTable table, MultiValueMap<String, String> typed,
+			Recommendation recommendation, List<InputError> errors) {
+		AssumptionForm assumptions = AssumptionForm.of(recommendation.plan(), typed);
+		return new Draft(given, table, assumptions, this.advisor.assuming(recommendation, assumptions.typed()), errors);
+	}
 
 }

@@ -11,50 +11,75 @@ import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.network.EtcdEndpoint;
 
-/** The fields of the hosts step that the user has filled in, for pages and reports that pass them on. */
+/**
+ * The fields of the hosts step that the user has filled in, for pages and reports that
+ * pass them on.
+ */
 record EnteredFields(HostSheet sheet) {
 
-private static final Pattern OF_ROWS = Pattern.compile("(hosts|standby)(\\[.*|Suggested)|" + HostSheet.ROWS);
+	private static final Pattern OF_ROWS = Pattern.compile("(hosts|standby)(\\[.*|Suggested)|" + HostSheet.ROWS);
 
-private static final Pattern OF_LAYOUT = Pattern.compile(".*([.]roles|Suggested)|" + HostSheet.ROWS + "|" + HostSheet.LATER);
+	private static final Pattern OF_LAYOUT = Pattern
+		.compile(".*([.]roles|Suggested)|" + HostSheet.ROWS + "|" + HostSheet.LATER);
 
-Map<String, String> all() {
-Map<String, String> fields = TypedInventory.kept(this.sheet.typed());
-fields.entrySet().removeIf((field) -> field.getValue().isBlank() || OF_ROWS.matcher(field.getKey()).matches());
-fields.remove(Built.DESIGN);
-fields.remove("addresses", "with");
-if (fields.isEmpty() && this.sheet.first().isUntouched() && this.sheet.second().isUntouched()) { return fields; }
-fields.put(HostSheet.ROWS, "yes");
-addRows(this.sheet.first(), fields);
-addRows(this.sheet.second(), fields);
-return fields; }
+	Map<String, String> all() {
+		Map<String, String> fields = TypedInventory.kept(this.sheet.typed());
+		fields.entrySet().removeIf((field) -> field.getValue().isBlank() || OF_ROWS.matcher(field.getKey()).matches());
+		fields.remove(Built.DESIGN);
+		fields.remove("addresses", "with");
+		if (fields.isEmpty() && this.sheet.first().isUntouched() && this.sheet.second().isUntouched()) {
+			return fields;
+		}
+		fields.put(HostSheet.ROWS, "yes");
+		addRows(this.sheet.first(), fields);
+		addRows(this.sheet.second(), fields);
+		return fields;
+	}
 
-private static void addRows(SiteRows site, Map<String, String> fields) {
-fields.put(site.prefix() + "Suggested", site.suggested());
-for (int index = 0; index < site.rows().size(); index++) {
-HostRow row = site.rows().get(index);
-String prefix = site.name(index) + ".";
-// Even an empty name marks a row.
-fields.put(prefix + "name", "");
-row.values().keySet().stream().filter(row::has).sorted().forEach((id) -> fields.put(prefix + id, row.value(id)));
-fields.put(prefix + StatedRoles.FIELD, String.join(", ", row.roleIds())); } }
+	private static void addRows(SiteRows site, Map<String, String> fields) {
+		fields.put(site.prefix() + "Suggested", site.suggested());
+		for (int index = 0; index < site.rows().size(); index++) {
+			HostRow row = site.rows().get(index);
+			String prefix = site.name(index) + ".";
+			// Even an empty name marks a row.
+			fields.put(prefix + "name", "");
+			row.values()
+				.keySet()
+				.stream()
+				.filter(row::has)
+				.sorted()
+				.forEach((id) -> fields.put(prefix + id, row.value(id)));
+			fields.put(prefix + StatedRoles.FIELD, String.join(", ", row.roleIds()));
+		}
+	}
 
-/** Leaves out what the plan doesn't use, such as a bucket that was typed before choosing a backup host. */
-Map<String, String> shared(ClusterPlan plan, boolean withAddresses) {
-Map<String, String> fields = all();
-Set<String> used = plan.record().keySet();
-InventoryFields.ofCluster().stream()
-.filter((field) -> !used.contains(field.id()) && !(field == InventoryFields.BACKUP_HOST_NAME && plan.shape().backupsOnWitness()))
-.forEach((field) -> fields.remove(field.id()));
-fields.keySet().removeIf((name) -> this.sheet.sites().size() == 1 && name.startsWith(SiteRows.SECOND + "["));
-if (!withAddresses) {
-fields.replaceAll(EnteredFields::anonymous); }
-return fields; }
+	/**
+	 * Leaves out what the plan doesn't use, such as a bucket that was typed before
+	 * choosing a backup host.
+	 */
+	Map<String, String> shared(ClusterPlan plan, boolean withAddresses) {
+		Map<String, String> fields = all();
+		Set<String> used = plan.record().keySet();
+		InventoryFields.ofCluster()
+			.stream()
+			.filter((field) -> !used.contains(field.id())
+					&& !(field == InventoryFields.BACKUP_HOST_NAME && plan.shape().backupsOnWitness()))
+			.forEach((field) -> fields.remove(field.id()));
+		fields.keySet().removeIf((name) -> this.sheet.sites().size() == 1 && name.startsWith(SiteRows.SECOND + "["));
+		if (!withAddresses) {
+			fields.replaceAll(EnteredFields::anonymous);
+		}
+		return fields;
+	}
 
-private static String anonymous(String name, String value) {
-if (name.equals(InventoryFields.ETCD_ENDPOINTS.id())) {
-return EtcdEndpoint.EXAMPLES.stream().map(Object::toString).collect(Collectors.joining(", ")); }
-boolean harmless = InventoryFields.ofCluster().stream().anyMatch((field) -> field.isHarmless() && field.id().equals(name));
-return (harmless || OF_LAYOUT.matcher(name).matches()) ? value : ""; }
+	private static String anonymous(String name, String value) {
+		if (name.equals(InventoryFields.ETCD_ENDPOINTS.id())) {
+			return EtcdEndpoint.EXAMPLES.stream().map(Object::toString).collect(Collectors.joining(", "));
+		}
+		boolean harmless = InventoryFields.ofCluster()
+			.stream()
+			.anyMatch((field) -> field.isHarmless() && field.id().equals(name));
+		return (harmless || OF_LAYOUT.matcher(name).matches()) ? value : "";
+	}
 
 }

@@ -94,9 +94,11 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 			superfluous |= !size.equals(built.get(StatedSize.FIELD));
 		}
 		if (built.containsKey(StatedSize.FIELD) && !Built.isIn(built)) {
-// The size selects its range, so the range is no answer of its own.
-raw.remove(DatabaseSize.CHOICE.id()); }
-query.keySet().stream()
+			// The size selects its range, so the range is no answer of its own.
+			raw.remove(DatabaseSize.CHOICE.id());
+		}
+		query.keySet()
+			.stream()
 			.filter((name) -> !name.equals(StatedSize.FIELD))
 			.filter((name) -> !name.equals(STEP) && !name.equals(Derive.KEY) && !questionnaire.asks(name))
 			.filter((name) -> !(query.containsKey("size") && Built.FIELDS.contains(name)) && !built.containsKey(name))

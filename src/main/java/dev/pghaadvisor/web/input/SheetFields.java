@@ -32,12 +32,13 @@ record SheetFields(HostSheet sheet) {
 			.forEach((field) -> fields.set(HostSheet.ofBackupHost(field), this.sheet.text(field.id())));
 		InventoryFields.ofCluster()
 			.stream()
-			.filter((field) ->  !StringUtils.hasText(fields.getFirst(field.id())))
+			.filter((field) -> !StringUtils.hasText(fields.getFirst(field.id())))
 			.forEach((field) -> fields.remove(field.id()));
 		SiteRows first = this.sheet.first();
 		// An untouched form must give the same cluster as the link that led to it.
-boolean untouched = first.isUntouched() && this.sheet.second().isUntouched() && HostSheet.SHARED.stream().allMatch((field) -> this.sheet.text(field.id()).isBlank());
-for (int index = 0; !untouched && index < first.rows().size(); index++) {
+		boolean untouched = first.isUntouched() && this.sheet.second().isUntouched()
+				&& HostSheet.SHARED.stream().allMatch((field) -> this.sheet.text(field.id()).isBlank());
+		for (int index = 0; !untouched && index < first.rows().size(); index++) {
 			String prefix = first.name(index) + ".";
 			// Without roles, the report explains the recommended layout instead of
 			// calling it the user's.

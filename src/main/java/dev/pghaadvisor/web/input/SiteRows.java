@@ -48,9 +48,11 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 	}
 
 	boolean isUntouched() {
-return isSuggested() && this.rows.stream().allMatch((row) -> row.values().keySet().stream().filter(row::has).allMatch(StatedRoles.FIELD::equals)); }
+		return isSuggested() && this.rows.stream()
+			.allMatch((row) -> row.values().keySet().stream().filter(row::has).allMatch(StatedRoles.FIELD::equals));
+	}
 
-boolean isSuggested() {
+	boolean isSuggested() {
 		return members().isEmpty() || layout().equals(this.suggested);
 	}
 

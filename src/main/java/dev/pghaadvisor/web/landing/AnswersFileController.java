@@ -32,9 +32,10 @@ class AnswersFileController {
 
 	private final HostsPage page;
 
-private final Drafts drafts;
+	private final Drafts drafts;
 
-	AnswersFileController(Advisor advisor, HostsPage page, Drafts drafts) { this.drafts = drafts;
+	AnswersFileController(Advisor advisor, HostsPage page, Drafts drafts) {
+		this.drafts = drafts;
 		this.advisor = advisor;
 		this.page = page;
 	}
@@ -54,9 +55,11 @@ private final Drafts drafts;
 		ClusterRequest.Upgraded upgraded = saved.upgrade(this.advisor.ruleBook());
 		model.addAttribute("unasked", upgraded.unasked());
 		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>();
-typed.setAll(TypedInventory.fields(upgraded.request().inventory()));
-GivenAnswers given = GivenAnswers.of(this.advisor.questionnaire(), MultiValueMap.fromSingleValue(upgraded.request().answers())).withSizeOf(upgraded.request().inventory());
-return this.page.show(this.drafts.ofForm(given.with(TypedInventory.unknown(typed)), typed), model);
+		typed.setAll(TypedInventory.fields(upgraded.request().inventory()));
+		GivenAnswers given = GivenAnswers
+			.of(this.advisor.questionnaire(), MultiValueMap.fromSingleValue(upgraded.request().answers()))
+			.withSizeOf(upgraded.request().inventory());
+		return this.page.show(this.drafts.ofForm(given.with(TypedInventory.unknown(typed)), typed), model);
 	}
 
 }

@@ -45,8 +45,10 @@ class LanguageConfiguration implements WebMvcConfigurer {
 
 	@Bean
 	TextConversion textConversion(Translator translator, SpringTemplateEngine engine) {
-		TextConversion conversion = new TextConversion((value, page) -> { String text = translator.render(value, page.getLocale());
-return page.containsVariable("earlier") ? text : Glossary.current(text, page.getLocale()); });
+		TextConversion conversion = new TextConversion((value, page) -> {
+			String text = translator.render(value, page.getLocale());
+			return page.containsVariable("earlier") ? text : Glossary.current(text, page.getLocale());
+		});
 		conversion.addTo(engine);
 		return conversion;
 	}

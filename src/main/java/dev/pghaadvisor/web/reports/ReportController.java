@@ -91,15 +91,21 @@ class ReportController {
 		model.addAttribute("again", again(report));
 		if (report.inventory() != null) {
 			model.addAttribute("subnets", report.inventory().get(InventoryFields.APPLICATION_CIDRS.id()));
-model.addAttribute("running", JsonMapper.shared()
-				.writeValueAsString(new TreeMap<>(
-						Map.of("answers", answers(report), "inventory", withLayout(report.inventory(), report), FilesParameter.NAME, report.kind().id()))));
+			model.addAttribute("running",
+					JsonMapper.shared()
+						.writeValueAsString(new TreeMap<>(Map.of("answers", answers(report), "inventory",
+								withLayout(report.inventory(), report), FilesParameter.NAME, report.kind().id()))));
 		}
 		model.addAttribute(GivenAnswers.CURRENT, parameters(report));
 		model.addAttribute("compareWith", compareWith(report));
 		model.addAttribute("links", links(report, compareWith(report) + "&b="));
-		model.addAttribute("today", this.writer.isOutdated(report.rulesVersion(), report.generatorVersion())
-				? Reevaluation.of(this.writer, this.reports.earlier(report), (today) -> AssumptionForm.applied(this.advisor, SmallZip.of(today).offered() ? this.advisor.withFiles(today, report.kind()) : today, MultiValueMap.fromSingleValue(report.entered()))) : null);
+		model.addAttribute("today",
+				this.writer.isOutdated(report.rulesVersion(), report.generatorVersion()) ? Reevaluation.of(this.writer,
+						this.reports.earlier(report),
+						(today) -> AssumptionForm.applied(this.advisor,
+								SmallZip.of(today).offered() ? this.advisor.withFiles(today, report.kind()) : today,
+								MultiValueMap.fromSingleValue(report.entered())))
+						: null);
 		return "report";
 	}
 
@@ -114,18 +120,23 @@ model.addAttribute("running", JsonMapper.shared()
 		return "details";
 	}
 
-/** The entries that can go into a URL. */
-private Map<String, String> parameters(StoredReport report) {
-if (report.entered().isEmpty()) { return report.view().withSize(answers(report)); }
-MultiValueMap<String, String> entered = MultiValueMap.fromSingleValue(report.entered());
-Map<String, String> parameters = GivenAnswers.among(this.advisor.questionnaire(), entered).carried();
-parameters.putAll(AssumptionForm.of(null, entered).carried());
-return parameters; }
+	/** The entries that can go into a URL. */
+	private Map<String, String> parameters(StoredReport report) {
+		if (report.entered().isEmpty()) {
+			return report.view().withSize(answers(report));
+		}
+		MultiValueMap<String, String> entered = MultiValueMap.fromSingleValue(report.entered());
+		Map<String, String> parameters = GivenAnswers.among(this.advisor.questionnaire(), entered).carried();
+		parameters.putAll(AssumptionForm.of(null, entered).carried());
+		return parameters;
+	}
 
-private ReportLinks links(StoredReport report, String compare) {
-Map<String, String> kept = parameters(report);
-kept.keySet().removeIf((name) -> name.equals(Derive.KEY) || this.advisor.questionnaire().asks(name));
-return new ReportLinks(true, false, report.entered().isEmpty() ? report.view().facts().carried() : kept, "/r/" + report.token() + "/details", compare); }
+	private ReportLinks links(StoredReport report, String compare) {
+		Map<String, String> kept = parameters(report);
+		kept.keySet().removeIf((name) -> name.equals(Derive.KEY) || this.advisor.questionnaire().asks(name));
+		return new ReportLinks(true, false, report.entered().isEmpty() ? report.view().facts().carried() : kept,
+				"/r/" + report.token() + "/details", compare);
+	}
 
 	private static String compareWith(StoredReport report) {
 		return GivenAnswers.link("/compare", Map.of("a", GivenAnswers.query(report.view().withSize(report.answers()))));
@@ -172,22 +183,30 @@ return new ReportLinks(true, false, report.entered().isEmpty() ? report.view().f
 	 * Returns the answers and inventory as hidden fields, to keep IP addresses out of
 	 * links.
 	 */
-private Map<String, String> again(StoredReport report) {
-Map<String, String> fields = report.entered().isEmpty() ? carriedOver(report) : new LinkedHashMap<>(report.entered());
-fields.putAll(TypedCoverPage.fields(report.view().sheet()));
-return fields; }
+	private Map<String, String> again(StoredReport report) {
+		Map<String, String> fields = report.entered().isEmpty() ? carriedOver(report)
+				: new LinkedHashMap<>(report.entered());
+		fields.putAll(TypedCoverPage.fields(report.view().sheet()));
+		return fields;
+	}
 
-/** Everything that a report has, if it doesn't know what the user entered. */
-private Map<String, String> carriedOver(StoredReport report) {
-ReportView view = report.view();
-Map<String, String> fields = new LinkedHashMap<>(answers(report));
-Map<String, Object> inventory = report.inventory();
-if (inventory != null) {
-// Nothing says that this cluster was built, so other answers can give another design.
-fields.putAll(TypedInventory.fields(Built.forgotten(withLayout(inventory, report)))); }
-if (view.design() != null && !view.advised().isEmpty()) { fields.put(Built.DESIGN, view.design()); }
-fields.put(CarriedOver.FIELD, CarriedOver.names(this.advisor.questionnaire(), view.answered("given").stream().map(ReportView.GivenAnswer::id).toList()));
-return fields; }
+	/** Everything that a report has, if it doesn't know what the user entered. */
+	private Map<String, String> carriedOver(StoredReport report) {
+		ReportView view = report.view();
+		Map<String, String> fields = new LinkedHashMap<>(answers(report));
+		Map<String, Object> inventory = report.inventory();
+		if (inventory != null) {
+			// Nothing says that this cluster was built, so other answers can give another
+			// design.
+			fields.putAll(TypedInventory.fields(Built.forgotten(withLayout(inventory, report))));
+		}
+		if (view.design() != null && !view.advised().isEmpty()) {
+			fields.put(Built.DESIGN, view.design());
+		}
+		fields.put(CarriedOver.FIELD, CarriedOver.names(this.advisor.questionnaire(),
+				view.answered("given").stream().map(ReportView.GivenAnswer::id).toList()));
+		return fields;
+	}
 
 	private static Map<String, Object> withLayout(Map<String, Object> inventory, StoredReport report) {
 		Map<String, Object> complete = new LinkedHashMap<>(inventory);

@@ -70,8 +70,10 @@ class ReportFormController {
 		// Back can only show a submitted form again if the browser may keep it.
 		response.setHeader(HttpHeaders.CACHE_CONTROL, "no-cache, private");
 		Draft draft = this.drafts.toStore(form);
-if (!draft.isReady()) { return this.page.refuse(draft, model, response); }
-Created created;
+		if (!draft.isReady()) {
+			return this.page.refuse(draft, model, response);
+		}
+		Created created;
 		try {
 			created = createOnce(draft, form);
 		}
@@ -116,8 +118,9 @@ Created created;
 	}
 
 	private Created createOnce(Draft draft, MultiValueMap<String, String> typed) {
-boolean real = REAL_ADDRESSES.equals(typed.getFirst("addresses"));
-Supplier<Created> create = () -> this.reports.create(draft.recommendation(), real, TypedCoverPage.read(typed), draft.shared(real));
+		boolean real = REAL_ADDRESSES.equals(typed.getFirst("addresses"));
+		Supplier<Created> create = () -> this.reports.create(draft.recommendation(), real, TypedCoverPage.read(typed),
+				draft.shared(real));
 		String token = typed.getFirst("_csrf");
 		return (token != null) ? this.sent.get(new Sent(token, typed.hashCode()), (form) -> create.get())
 				: create.get();
@@ -128,8 +131,6 @@ Supplier<Created> create = () -> this.reports.create(draft.recommendation(), rea
 		model.addAttribute("store", store);
 		return this.page.show(draft, model);
 	}
-
-
 
 	/**
 	 * Cache key of a form submission.

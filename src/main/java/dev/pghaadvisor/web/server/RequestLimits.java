@@ -48,7 +48,8 @@ class RequestLimits extends OncePerRequestFilter {
 	private static final List<String> UNCOUNTED = List.of("/css/", "/js/", "/webjars/", "/actuator/");
 
 	/** Paths that cost {@link #COST_OF_RECOMMENDATION} points. */
-	private static final List<String> RECOMMENDATIONS = List.of("/advisor", "/advice", "/hosts/", "/r/", "/api/v1/bundle.zip");
+	private static final List<String> RECOMMENDATIONS = List.of("/advisor", "/advice", "/hosts/", "/r/",
+			"/api/v1/bundle.zip");
 
 	/**
 	 * Maximum number of concurrent requests per IP address. The limit stops slow uploads

@@ -22,41 +22,50 @@ import org.springframework.ui.Model;
 @Component
 class AdvicePage {
 
-private final Advisor advisor;
+	private final Advisor advisor;
 
-private final ReportWriter writer;
+	private final ReportWriter writer;
 
-AdvicePage(Advisor advisor, ReportWriter writer) { this.advisor = advisor; this.writer = writer; }
+	AdvicePage(Advisor advisor, ReportWriter writer) {
+		this.advisor = advisor;
+		this.writer = writer;
+	}
 
-/** Marks a page whose input isn't in its URL, so that its links must submit the form. */
-static void posted(String route, Model model) {
-model.addAttribute("posted", true);
-model.addAttribute("resendTo", route); }
+	/**
+	 * Marks a page whose input isn't in its URL, so that its links must submit the form.
+	 */
+	static void posted(String route, Model model) {
+		model.addAttribute("posted", true);
+		model.addAttribute("resendTo", route);
+	}
 
-/**
- * @param part selects what the page shows of the recommendation
- */
-void fill(Draft draft, UnaryOperator<Recommendation> part, Model model) {
-GivenAnswers given = draft.given();
-Recommendation recommendation = draft.recommendation();
-Report view = this.writer.sections(part.apply(recommendation));
-model.addAttribute("draft", draft);
-model.addAttribute("view", view);
-// Evaluated on demand, because the wizard doesn't show the suggested changes.
-Predicate<HaproxyAnswer.Flip> costly = (flip) -> this.advisor.missed(flip.answers(), draft.assumptions().typed()) > recommendation.missed();
-model.addAttribute("costly", costly);
-model.addAttribute("assumptions", draft.assumptions());
-model.addAttribute("usualLink", GivenAnswers.link("/advice", given.carried()));
-model.addAttribute("hasBundle", recommendation.hasBundle());
-Map<String, String> kept = new LinkedHashMap<>(given.built());
-kept.putAll(draft.assumptions().carried());
-kept.remove(FactsCode.PARAMETER);
-ReportLinks links = new ReportLinks(true, model.containsAttribute("posted"), kept, GivenAnswers.link("/advice/details", draft.parameters()),
-GivenAnswers.link("/compare", Map.of("a", GivenAnswers.query(given.carried()))) + "&b=");
-model.addAttribute("links", links);
-model.addAttribute("newClusterLink", links.advice(GivenAnswers.query(recommendation.given())));
-model.addAttribute("editLink", GivenAnswers.wizardLink(draft.parameters()));
-model.addAttribute("replaced", given.replaced());
-model.addAttribute(GivenAnswers.CURRENT, given.carried()); }
+	/**
+	 * @param part selects what the page shows of the recommendation
+	 */
+	void fill(Draft draft, UnaryOperator<Recommendation> part, Model model) {
+		GivenAnswers given = draft.given();
+		Recommendation recommendation = draft.recommendation();
+		Report view = this.writer.sections(part.apply(recommendation));
+		model.addAttribute("draft", draft);
+		model.addAttribute("view", view);
+		// Evaluated on demand, because the wizard doesn't show the suggested changes.
+		Predicate<HaproxyAnswer.Flip> costly = (
+				flip) -> this.advisor.missed(flip.answers(), draft.assumptions().typed()) > recommendation.missed();
+		model.addAttribute("costly", costly);
+		model.addAttribute("assumptions", draft.assumptions());
+		model.addAttribute("usualLink", GivenAnswers.link("/advice", given.carried()));
+		model.addAttribute("hasBundle", recommendation.hasBundle());
+		Map<String, String> kept = new LinkedHashMap<>(given.built());
+		kept.putAll(draft.assumptions().carried());
+		kept.remove(FactsCode.PARAMETER);
+		ReportLinks links = new ReportLinks(true, model.containsAttribute("posted"), kept,
+				GivenAnswers.link("/advice/details", draft.parameters()),
+				GivenAnswers.link("/compare", Map.of("a", GivenAnswers.query(given.carried()))) + "&b=");
+		model.addAttribute("links", links);
+		model.addAttribute("newClusterLink", links.advice(GivenAnswers.query(recommendation.given())));
+		model.addAttribute("editLink", GivenAnswers.wizardLink(draft.parameters()));
+		model.addAttribute("replaced", given.replaced());
+		model.addAttribute(GivenAnswers.CURRENT, given.carried());
+	}
 
 }

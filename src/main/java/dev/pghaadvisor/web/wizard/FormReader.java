@@ -66,8 +66,8 @@ final class FormReader {
 		String example = REQUIRED.getOrDefault(name, (field == InventoryFields.BACKUP_HOST_NAME) ? "backup1" : "");
 		String fallback = (field.isDerived() || !example.isEmpty()) ? "" : this.values.getOrDefault(name, "");
 		String value = Objects.toString(this.typed.getFirst(name), "");
-// As a value, our suggestion would come back as the user's choice.
-return field(name, field, value, value.isBlank() ? example + fallback : example);
+		// As a value, our suggestion would come back as the user's choice.
+		return field(name, field, value, value.isBlank() ? example + fallback : example);
 	}
 
 	FormField field(String name, InventoryField<?> field, String value, String placeholder) {

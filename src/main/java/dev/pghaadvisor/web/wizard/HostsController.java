@@ -24,62 +24,92 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.server.ResponseStatusException;
 
-/** The third step and its buttons. They post the draft, because names and addresses must stay out of links. */
+/**
+ * The third step and its buttons. They post the draft, because names and addresses must
+ * stay out of links.
+ */
 @Controller
 class HostsController {
 
-private final Questionnaire questionnaire;
+	private final Questionnaire questionnaire;
 
-private final Drafts drafts;
+	private final Drafts drafts;
 
-private final HostsPage page;
+	private final HostsPage page;
 
-private final Downloads downloads;
+	private final Downloads downloads;
 
-HostsController(Advisor advisor, Drafts drafts, HostsPage page, Downloads downloads) {
-this.questionnaire = advisor.questionnaire(); this.drafts = drafts; this.page = page; this.downloads = downloads; }
+	HostsController(Advisor advisor, Drafts drafts, HostsPage page, Downloads downloads) {
+		this.questionnaire = advisor.questionnaire();
+		this.drafts = drafts;
+		this.page = page;
+		this.downloads = downloads;
+	}
 
-@ModelAttribute
-void remember(HttpServletResponse response) { WizardController.remember(response); }
+	@ModelAttribute
+	void remember(HttpServletResponse response) {
+		WizardController.remember(response);
+	}
 
-@GetMapping(HostsPage.ROUTE)
-String start(@RequestParam MultiValueMap<String, String> query, Model model) {
-model.addAttribute("examples", true);
-return this.page.show(this.drafts.ofLink(GivenAnswers.of(this.questionnaire, AssumptionForm.without(query)), query), model); }
+	@GetMapping(HostsPage.ROUTE)
+	String start(@RequestParam MultiValueMap<String, String> query, Model model) {
+		model.addAttribute("examples", true);
+		return this.page
+			.show(this.drafts.ofLink(GivenAnswers.of(this.questionnaire, AssumptionForm.without(query)), query), model);
+	}
 
-@PostMapping(path = HostsPage.ROUTE, consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-String update(@RequestParam MultiValueMap<String, String> form, Model model) { return this.page.show(this.drafts.ofForm(form), model); }
+	@PostMapping(path = HostsPage.ROUTE, consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
+	String update(@RequestParam MultiValueMap<String, String> form, Model model) {
+		return this.page.show(this.drafts.ofForm(form), model);
+	}
 
-/** Updates the drawing and the preview while the user types. */
-@PostMapping(path = "/hosts/drawing", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-String drawing(@RequestParam MultiValueMap<String, String> form, Model model) {
-Draft draft = this.drafts.ofForm(form);
-if (!draft.recommendation().hasBundle()) { throw new ResponseStatusException(HttpStatus.BAD_REQUEST); }
-return this.page.show(draft, model) + " :: live"; }
+	/** Updates the drawing and the preview while the user types. */
+	@PostMapping(path = "/hosts/drawing", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
+	String drawing(@RequestParam MultiValueMap<String, String> form, Model model) {
+		Draft draft = this.drafts.ofForm(form);
+		if (!draft.recommendation().hasBundle()) {
+			throw new ResponseStatusException(HttpStatus.BAD_REQUEST);
+		}
+		return this.page.show(draft, model) + " :: live";
+	}
 
-/** Returns the zip, or the form with its errors. */
-@PostMapping(path = "/advice/bundle.zip", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-Object zip(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletRequest request, HttpServletResponse response) {
-Draft draft = this.drafts.ofForm(form);
-return hasFiles(draft) ? this.downloads.zip(draft.recommendation(), request) : this.page.refuse(draft, model, response); }
+	/** Returns the zip, or the form with its errors. */
+	@PostMapping(path = "/advice/bundle.zip", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
+	Object zip(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletRequest request,
+			HttpServletResponse response) {
+		Draft draft = this.drafts.ofForm(form);
+		return hasFiles(draft) ? this.downloads.zip(draft.recommendation(), request)
+				: this.page.refuse(draft, model, response);
+	}
 
-@PostMapping(path = "/advice/raw", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-Object raw(@RequestParam String path, @RequestParam MultiValueMap<String, String> form, Model model, HttpServletResponse response) {
-Draft draft = this.drafts.ofForm(form);
-return hasFiles(draft) ? Downloads.text(this.downloads.files(draft.recommendation()), path) : this.page.refuse(draft, model, response); }
+	@PostMapping(path = "/advice/raw", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
+	Object raw(@RequestParam String path, @RequestParam MultiValueMap<String, String> form, Model model,
+			HttpServletResponse response) {
+		Draft draft = this.drafts.ofForm(form);
+		return hasFiles(draft) ? Downloads.text(this.downloads.files(draft.recommendation()), path)
+				: this.page.refuse(draft, model, response);
+	}
 
-/** The path is a field, because it contains a host's name. */
-@PostMapping(path = "/advice/files", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-String files(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletResponse response) {
-Draft draft = this.drafts.ofForm(form);
-if (!hasFiles(draft)) { return this.page.refuse(draft, model, response); }
-if (draft.fitsInLink()) { return "redirect:" + GivenAnswers.link("/advice/files", draft.forFiles()); }
-AdvicePage.posted("/advice/files", model);
-model.addAttribute("draft", draft);
-// A button comes after the field with the path that the page shows.
-String path = CollectionUtils.lastElement(form.get("path"));
-return FilesPage.show(this.downloads.files(draft.recommendation()), path, form.getFirst(FilesPage.BESIDE), null, FileLinks.NONE, model); }
+	/** The path is a field, because it contains a host's name. */
+	@PostMapping(path = "/advice/files", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
+	String files(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletResponse response) {
+		Draft draft = this.drafts.ofForm(form);
+		if (!hasFiles(draft)) {
+			return this.page.refuse(draft, model, response);
+		}
+		if (draft.fitsInLink()) {
+			return "redirect:" + GivenAnswers.link("/advice/files", draft.forFiles());
+		}
+		AdvicePage.posted("/advice/files", model);
+		model.addAttribute("draft", draft);
+		// A button comes after the field with the path that the page shows.
+		String path = CollectionUtils.lastElement(form.get("path"));
+		return FilesPage.show(this.downloads.files(draft.recommendation()), path, form.getFirst(FilesPage.BESIDE), null,
+				FileLinks.NONE, model);
+	}
 
-private static boolean hasFiles(Draft draft) { return draft.isReady() && draft.recommendation().hasBundle(); }
+	private static boolean hasFiles(Draft draft) {
+		return draft.isReady() && draft.recommendation().hasBundle();
+	}
 
 }

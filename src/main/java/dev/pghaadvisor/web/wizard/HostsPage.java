@@ -14,49 +14,66 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 
-/** The third step, which takes the hosts, previews the configs and offers the downloads. */
+/**
+ * The third step, which takes the hosts, previews the configs and offers the downloads.
+ */
 @Component
 public class HostsPage {
 
-static final String ROUTE = "/advice/hosts";
+	static final String ROUTE = "/advice/hosts";
 
-private final AdvicePage advice;
+	private final AdvicePage advice;
 
-HostsPage(AdvicePage advice) { this.advice = advice; }
+	HostsPage(AdvicePage advice) {
+		this.advice = advice;
+	}
 
-/** Shows the form, in which an empty field is no error yet. */
-public String show(Draft draft, Model model) { return show(draft, false, model); }
+	/** Shows the form, in which an empty field is no error yet. */
+	public String show(Draft draft, Model model) {
+		return show(draft, false, model);
+	}
 
-/** Shows why a draft that isn't ready gets neither files nor a link. */
-public String refuse(Draft draft, Model model, HttpServletResponse response) {
-boolean look = draft.table().needsLook();
-boolean outdated = !draft.given().replaced().isEmpty();
-if (outdated) {
-// The rules changed after the page was shown, so the result would differ from it.
-model.addAttribute("store", "changed"); }
-if (outdated || !look || !draft.table().questions().isEmpty()) { response.setStatus(HttpStatus.BAD_REQUEST.value()); }
-return show(draft, !look, model); }
+	/** Shows why a draft that isn't ready gets neither files nor a link. */
+	public String refuse(Draft draft, Model model, HttpServletResponse response) {
+		boolean look = draft.table().needsLook();
+		boolean outdated = !draft.given().replaced().isEmpty();
+		if (outdated) {
+			// The rules changed after the page was shown, so the result would differ from
+			// it.
+			model.addAttribute("store", "changed");
+		}
+		if (outdated || !look || !draft.table().questions().isEmpty()) {
+			response.setStatus(HttpStatus.BAD_REQUEST.value());
+		}
+		return show(draft, !look, model);
+	}
 
-/** Returns whether the user must correct or confirm something in the form. */
-boolean needsLook(Draft draft) {
-ClusterPlan plan = draft.recommendation().plan();
-return plan != null && (draft.table().needsLook() || !draft.errors().isEmpty() && form(draft, plan, false).errors() > 0); }
+	/** Returns whether the user must correct or confirm something in the form. */
+	boolean needsLook(Draft draft) {
+		ClusterPlan plan = draft.recommendation().plan();
+		return plan != null
+				&& (draft.table().needsLook() || !draft.errors().isEmpty() && form(draft, plan, false).errors() > 0);
+	}
 
-private String show(Draft draft, boolean submitted, Model model) {
-AdvicePage.posted(ROUTE, model);
-this.advice.fill(draft, UnaryOperator.identity(), model);
-ClusterPlan plan = draft.recommendation().plan();
-if (plan == null) {
-model.addAttribute("problems", FormReader.sentences(draft.errors()));
-return "advice"; }
-model.addAttribute("form", form(draft, plan, submitted));
-model.addAttribute("configs", draft.errors().isEmpty() ? MainConfig.of(plan) : List.of());
-model.addAttribute("smallZip", SmallZip.of(draft.recommendation()));
-model.addAttribute("playbooks", plan.shape().platform().installed());
-return "hosts"; }
+	private String show(Draft draft, boolean submitted, Model model) {
+		AdvicePage.posted(ROUTE, model);
+		this.advice.fill(draft, UnaryOperator.identity(), model);
+		ClusterPlan plan = draft.recommendation().plan();
+		if (plan == null) {
+			model.addAttribute("problems", FormReader.sentences(draft.errors()));
+			return "advice";
+		}
+		model.addAttribute("form", form(draft, plan, submitted));
+		model.addAttribute("configs", draft.errors().isEmpty() ? MainConfig.of(plan) : List.of());
+		model.addAttribute("smallZip", SmallZip.of(draft.recommendation()));
+		model.addAttribute("playbooks", plan.shape().platform().installed());
+		return "hosts";
+	}
 
-private static InventoryForm form(Draft draft, ClusterPlan plan, boolean submitted) {
-HostTable table = draft.table();
-return InventoryForm.of(plan, draft.sheet(plan), draft.errors(), (error) -> submitted || table.sheet() == null || table.questions().contains(error)); }
+	private static InventoryForm form(Draft draft, ClusterPlan plan, boolean submitted) {
+		HostTable table = draft.table();
+		return InventoryForm.of(plan, draft.sheet(plan), draft.errors(),
+				(error) -> submitted || table.sheet() == null || table.questions().contains(error));
+	}
 
 }

@@ -39,7 +39,8 @@ import org.springframework.util.MultiValueMap;
  * @param built the entry point and, for a running cluster, its size
  */
 record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts, List<HostFields> standby,
-		List<QuestionView> questions, List<String> general, Map<String, String> built, HostSheet sheet, Drawing drawing) {
+		List<QuestionView> questions, List<String> general, Map<String, String> built, HostSheet sheet,
+		Drawing drawing) {
 
 	/**
 	 * Questions that decide which addresses the form needs, so users can change them in
@@ -50,13 +51,9 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	private static final List<String> FOLDED = List.of("CLUSTER", "NETWORK", "POSTGRESQL", "SIZES", "SCHEDULE");
 
 	/** The sections that a field's name decides, instead of its group. */
-	private static final Map<String, String> SECTIONS = Map.of("applicationCidrs", "APPLICATIONS", "vip|interface", "VIP", "standbyVip", "STANDBY_VIP",
-			"standbyHosts", "STANDBY_LINES", "backupHost(Name|Address)", "BACKUP_HOST", "backupHostSsh.*", "BACKUP_SSH",
-			"s3.*", "S3", "backup(Time|Retention|Link).*", "SCHEDULE");
-
-	
-
-	
+	private static final Map<String, String> SECTIONS = Map.of("applicationCidrs", "APPLICATIONS", "vip|interface",
+			"VIP", "standbyVip", "STANDBY_VIP", "standbyHosts", "STANDBY_LINES", "backupHost(Name|Address)",
+			"BACKUP_HOST", "backupHostSsh.*", "BACKUP_SSH", "s3.*", "S3", "backup(Time|Retention|Link).*", "SCHEDULE");
 
 	static InventoryForm of(ClusterPlan plan, HostSheet sheet, List<InputError> errors, Predicate<InputError> urgent) {
 		MultiValueMap<String, String> typed = sheet.typed();
@@ -83,7 +80,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		built.keySet().retainAll(Built.FIELDS);
 		built.putIfAbsent("entry", plan.shape().entry().id());
 		// A loaded file has settled every answer, so small changes need no other page.
-boolean loaded = plan.advice().answers().derive() != Derive.ALL && !sheet.isEmpty();
+		boolean loaded = plan.advice().answers().derive() != Derive.ALL && !sheet.isEmpty();
 		List<QuestionView> questions = QuestionView
 			.all(new GivenAnswers(plan.advice().answers(), built, List.of(), true))
 			.filter((one) -> switch (one.question().id()) {

@@ -47,18 +47,23 @@ class WizardController {
 	private static final MultiValueMap<String, String> FRESH = MultiValueMap
 		.fromSingleValue(Map.of(Derive.KEY, Derive.ALL.id()));
 
-	/** Sent by buttons that prefer a page with a URL, which can be reloaded and bookmarked. */
-private static final String TO_LINK = "toLink";
+	/**
+	 * Sent by buttons that prefer a page with a URL, which can be reloaded and
+	 * bookmarked.
+	 */
+	private static final String TO_LINK = "toLink";
 
-private final Advisor advisor;
+	private final Advisor advisor;
 
 	private final AdvicePage page;
 
 	private final Drafts drafts;
 
-private final HostsPage hosts;
+	private final HostsPage hosts;
 
-WizardController(Advisor advisor, AdvicePage page, Drafts drafts, HostsPage hosts) { this.drafts = drafts; this.hosts = hosts;
+	WizardController(Advisor advisor, AdvicePage page, Drafts drafts, HostsPage hosts) {
+		this.drafts = drafts;
+		this.hosts = hosts;
 		this.advisor = advisor;
 
 		this.page = page;
@@ -83,14 +88,18 @@ WizardController(Advisor advisor, AdvicePage page, Drafts drafts, HostsPage host
 	 * links.
 	 */
 	@PostMapping(path = "/advisor", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	String questionsWithHosts(@RequestParam MultiValueMap<String, String> typed, Model model, HttpServletResponse response) { remember(response); model.addAttribute("resendTo", "/advisor");
+	String questionsWithHosts(@RequestParam MultiValueMap<String, String> typed, Model model,
+			HttpServletResponse response) {
+		remember(response);
+		model.addAttribute("resendTo", "/advisor");
 		GivenAnswers given = GivenAnswers.among(this.advisor.questionnaire(), typed);
 		model.addAttribute("kept", TypedInventory.kept(typed));
 		return questions(given, step(this.advisor.questionnaire(), typed), typed, model);
 	}
 
 	private String questions(GivenAnswers given, String step, MultiValueMap<String, String> query, Model model) {
-		Draft soFar = soFar(given, query, Recommendation::withoutAlternatives, model); GivenAnswers suggested = soFar.suggested();
+		Draft soFar = soFar(given, query, Recommendation::withoutAlternatives, model);
+		GivenAnswers suggested = soFar.suggested();
 		model.addAttribute("sections", this.advisor.questionnaire().sections());
 		model.addAttribute("step", step);
 		model.addAttribute("typedSize", query.getFirst(StatedSize.FIELD));
@@ -115,14 +124,15 @@ WizardController(Advisor advisor, AdvicePage page, Drafts drafts, HostsPage host
 		Questionnaire questionnaire = this.advisor.questionnaire();
 		GivenAnswers given = GivenAnswers.of(questionnaire, AssumptionForm.without(query));
 		Draft soFar = soFar(given, query, Recommendation::withoutAlternatives, model);
-		
+
 		LiveRequest.before(questionnaire, shown)
 			.map((before) -> GivenAnswers.parameters(shown).filter(WizardController::isFresh).isPresent()
 					&& given.answers().derive() == Derive.ALL ? GivenAnswers.of(questionnaire, FRESH) : before)
 			.ifPresent((before) -> changed(before, soFar, model));
 		LiveRequest.vary(response);
 		LiveRequest.address(response, shown, link(given, step(questionnaire, query), soFar.assumptions()));
-		GivenAnswers suggested = soFar.suggested(); model.addAttribute("lines",
+		GivenAnswers suggested = soFar.suggested();
+		model.addAttribute("lines",
 				QuestionView.all(suggested)
 					.filter((view) -> step(questionnaire, query).isEmpty()
 							&& (view.prompt().isAt(Prompt.Place.FOLLOW_UP) || view.prompt().isAt(Prompt.Place.DETAIL)))
@@ -136,7 +146,8 @@ WizardController(Advisor advisor, AdvicePage page, Drafts drafts, HostsPage host
 	}
 
 	private void changed(GivenAnswers before, Draft now, Model model) {
-Recommendation then = this.advisor.assuming(this.advisor.consult(before.onPage(), before.built()), now.assumptions().typed());
+		Recommendation then = this.advisor.assuming(this.advisor.consult(before.onPage(), before.built()),
+				now.assumptions().typed());
 		Consequence.between(then.evaluation(), now.recommendation().evaluation()).ifPresent((consequence) -> {
 			model.addAttribute("consequence", consequence);
 			List<FileChange> files = consequence.files();
@@ -162,7 +173,7 @@ Recommendation then = this.advisor.assuming(this.advisor.consult(before.onPage()
 		else if (!(given.canonical() && assumptions.canonical()) && given.replaced().isEmpty()) {
 			return "redirect:" + GivenAnswers.link("/advice", all(given, assumptions));
 		}
-		
+
 		if (given.hasEarlierDefaults()) {
 			Map<String, String> today = all(given, assumptions);
 			today.put(Derive.KEY, Derive.ALL.id());
@@ -183,7 +194,9 @@ Recommendation then = this.advisor.assuming(this.advisor.consult(before.onPage()
 	@PostMapping(path = "/advice/details", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
 	String detailsWithHosts(@RequestParam MultiValueMap<String, String> typed, Model model,
 			HttpServletResponse response) {
-		remember(response); AdvicePage.posted("/advice/details", model); this.page.fill(this.drafts.ofForm(typed), UnaryOperator.identity(), model);
+		remember(response);
+		AdvicePage.posted("/advice/details", model);
+		this.page.fill(this.drafts.ofForm(typed), UnaryOperator.identity(), model);
 		return "advice-details";
 	}
 
@@ -202,30 +215,30 @@ Recommendation then = this.advisor.assuming(this.advisor.consult(before.onPage()
 	String adviceAgain(@RequestParam MultiValueMap<String, String> typed, Model model, HttpServletResponse response) {
 		remember(response);
 		Draft draft = this.drafts.ofForm(typed);
-if (this.hosts.needsLook(draft)) { return this.hosts.show(draft, model); }
-if (typed.containsKey(TO_LINK) && draft.fitsInLink() && draft.isReady()) { return "redirect:" + GivenAnswers.link("/advice", draft.parameters()); }
-AdvicePage.posted("/advice", model);
-this.page.fill(draft, UnaryOperator.identity(), model);
-model.addAttribute("carriedOver", CarriedOver.in(draft));
-return "advice";
+		if (this.hosts.needsLook(draft)) {
+			return this.hosts.show(draft, model);
+		}
+		if (typed.containsKey(TO_LINK) && draft.fitsInLink() && draft.isReady()) {
+			return "redirect:" + GivenAnswers.link("/advice", draft.parameters());
+		}
+		AdvicePage.posted("/advice", model);
+		this.page.fill(draft, UnaryOperator.identity(), model);
+		model.addAttribute("carriedOver", CarriedOver.in(draft));
+		return "advice";
 	}
 
-	
-
-private Draft soFar(GivenAnswers given, MultiValueMap<String, String> query, UnaryOperator<Recommendation> part, Model model) {
-Draft draft = this.drafts.ofLink(given, query);
-Recommendation recommendation = draft.recommendation();
-this.page.fill(draft, part, model);
-// Rendered on demand, because only the side panel shows it.
-Supplier<List<ChangedFiles.Line>> config = () -> ChangedFiles.unchanged(recommendation, given.forFiles());
-model.addAttribute("config", config);
-model.addAttribute("summary", recommendation.summary());
-model.addAttribute("fit", Fit.of(query.getFirst(FactsCode.PARAMETER), recommendation));
-return draft; }
-
-
-
-
+	private Draft soFar(GivenAnswers given, MultiValueMap<String, String> query, UnaryOperator<Recommendation> part,
+			Model model) {
+		Draft draft = this.drafts.ofLink(given, query);
+		Recommendation recommendation = draft.recommendation();
+		this.page.fill(draft, part, model);
+		// Rendered on demand, because only the side panel shows it.
+		Supplier<List<ChangedFiles.Line>> config = () -> ChangedFiles.unchanged(recommendation, given.forFiles());
+		model.addAttribute("config", config);
+		model.addAttribute("summary", recommendation.summary());
+		model.addAttribute("fit", Fit.of(query.getFirst(FactsCode.PARAMETER), recommendation));
+		return draft;
+	}
 
 	private static Map<String, String> all(GivenAnswers given, AssumptionForm assumptions) {
 		Map<String, String> all = new LinkedHashMap<>(given.carried());

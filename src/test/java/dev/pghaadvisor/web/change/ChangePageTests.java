@@ -45,7 +45,10 @@ class ChangePageTests {
 			do=edit&edited=<b>: [ | 400 | &lt;b&gt;: [
 			""")
 	void anActionShowsItsPreviewOrKeepsWhatWasTyped(String fields, int status, String text) {
-		assertThat(post(fields)).hasStatus(status).bodyText().contains(text).doesNotContain(">hosts[3]", "postgresqlSettings work_mem");
+		assertThat(post(fields)).hasStatus(status)
+			.bodyText()
+			.contains(text)
+			.doesNotContain(">hosts[3]", "postgresqlSettings work_mem");
 	}
 
 	@Test
@@ -68,30 +71,46 @@ class ChangePageTests {
 	}
 
 	@ParameterizedTest
-@CsvSource(delimiter = '|', textBlock = """
-			do=settings&postgresqlSettings=work_mem = 9MB | systemctl reload patroni | --pending
-			do=settings&postgresqlSettings=max_connections = 800 | 500 → 800.*edit-config.*role replica.*role leader | unsafe
-			do=settings&postgresqlSettings=max_connections = 80 | role leader.*role replica | unsafe
-			do=add-host&name=db4&address=192.0.2.14 | on the new host only.*nft -f | root@192.0.2.14
-			do=full | unsafe by hand | ssh root
-			do=pooler&pooler=session | unsafe by hand | ssh root
-			""")
-void configsOnlyGetADiffAndManualCommandsUnlessThatIsUnsafe(String fields, String pattern, String absent) {
-assertThat(post("files=configs&" + fields)).bodyText().containsPattern("(?s)" + pattern).contains("+++ new/hosts/pg1/").doesNotContain(absent, "ansible-playbook"); }
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					do=settings&postgresqlSettings=work_mem = 9MB | systemctl reload patroni | --pending
+					do=settings&postgresqlSettings=max_connections = 800 | 500 → 800.*edit-config.*role replica.*role leader | unsafe
+					do=settings&postgresqlSettings=max_connections = 80 | role leader.*role replica | unsafe
+					do=add-host&name=db4&address=192.0.2.14 | on the new host only.*nft -f | root@192.0.2.14
+					do=full | unsafe by hand | ssh root
+					do=pooler&pooler=session | unsafe by hand | ssh root
+					""")
+	void configsOnlyGetADiffAndManualCommandsUnlessThatIsUnsafe(String fields, String pattern, String absent) {
+		assertThat(post("files=configs&" + fields)).bodyText()
+			.containsPattern("(?s)" + pattern)
+			.contains("+++ new/hosts/pg1/")
+			.doesNotContain(absent, "ansible-playbook");
+	}
 
-@Test
-void aSmallZipStaysSmallWhenItIsChanged() throws IOException {
-Map<String, String> first = Forms.unzipped(this.mvc.get().uri("/advice/bundle.zip?criticality=lab&files=configs").exchange().getResponse().getContentAsByteArray());
-String running = first.get("answers.yaml");
-Map<String, String> next = Forms.unzipped(Forms.post(this.mvc, "/change", "running", running, "download", "yes", "wanted", running.replace("inventory:", "inventory:\n  postgresqlSettings: {work_mem: 9MB}")).getResponse().getContentAsByteArray());
-assertThat(next.remove("CHANGE.txt")).contains("+    work_mem: \"9MB\"", "systemctl reload patroni");
-assertThat(next).containsOnlyKeys(first.keySet()); }
+	@Test
+	void aSmallZipStaysSmallWhenItIsChanged() throws IOException {
+		Map<String, String> first = Forms.unzipped(this.mvc.get()
+			.uri("/advice/bundle.zip?criticality=lab&files=configs")
+			.exchange()
+			.getResponse()
+			.getContentAsByteArray());
+		String running = first.get("answers.yaml");
+		Map<String, String> next = Forms.unzipped(Forms
+			.post(this.mvc, "/change", "running", running, "download", "yes", "wanted",
+					running.replace("inventory:", "inventory:\n  postgresqlSettings: {work_mem: 9MB}"))
+			.getResponse()
+			.getContentAsByteArray());
+		assertThat(next.remove("CHANGE.txt")).contains("+    work_mem: \"9MB\"", "systemctl reload patroni");
+		assertThat(next).containsOnlyKeys(first.keySet());
+	}
 
-@Test
-void anotherLanguageKeepsThePreview() {
-assertThat(post("do=full")).bodyText().containsPattern("(?s)formaction=\"/change\".*id=\"hosts\"((?!</form>).)*name=\"wanted\""); }
+	@Test
+	void anotherLanguageKeepsThePreview() {
+		assertThat(post("do=full")).bodyText()
+			.containsPattern("(?s)formaction=\"/change\".*id=\"hosts\"((?!</form>).)*name=\"wanted\"");
+	}
 
-private MvcTestResult post(String fields) {
+	private MvcTestResult post(String fields) {
 		var request = this.mvc.post()
 			.uri("/change")
 			.contentType(MediaType.APPLICATION_FORM_URLENCODED)

@@ -103,7 +103,7 @@ class LandingPagesTests {
 			.contains("<option value=\"99.99\" selected", "name=\"cluster\" value=\"orders\"",
 					"value=\"192.0.2.77/24\"", "value=\"198.51.100.0/24, 203.0.113.0/24\"",
 					">billing billing=owner\nanalyst app=read 192.0.2.0/25</textarea>")
-			.containsPattern("<details class=\"more make\" open=\"open\">\\s*<summary><h2>Your hosts")
+			.contains("Get the files</h1>")
 			.doesNotContain("is invalid", "are invalid");
 	}
 

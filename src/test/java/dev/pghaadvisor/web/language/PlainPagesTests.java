@@ -33,8 +33,8 @@ class PlainPagesTests {
 
 	private static final List<String> PAGES = List.of("/", "/advisor", "/advisor?step=sla",
 			"/advisor?step=read-scaling", "/advisor?step=failure-tolerance", "/advisor?step=environment", "/advice",
-			"/advice?criticality=revenue", "/advice?hosts=two", "/advice/details", "/advice/hosts", "/rules", "/evidence", "/api",
-			"/compare", "/deleted");
+			"/advice?criticality=revenue", "/advice?hosts=two", "/advice/details", "/advice/hosts", "/rules",
+			"/evidence", "/api", "/compare", "/deleted");
 
 	@Autowired
 	private MockMvcTester mvc;
@@ -52,12 +52,23 @@ class PlainPagesTests {
 		assertThat(faults).isEmpty();
 	}
 
-@ParameterizedTest
-@ValueSource(strings = { "/advisor", "/advice?derive=all", "/advice?sites=two&derive=all", "/advice?platform=rhel-9", "/advice?network=aws", "/advice/hosts", "/evidence" })
-void pagesNameNoFieldOrSizeByItsId(String page) throws IOException {
-String text = NO_PROSE.matcher(this.mvc.get().uri(page).exchange().getResponse().getContentAsString()).replaceAll(" ").replaceAll("<[^>]*>", " ");
-String fields = InventoryFields.ofCluster().stream().map(InventoryField::id).filter((id) -> id.matches(".*[A-Z].*")).collect(Collectors.joining("|"));
-assertThat(text).isNotBlank();
-assertThat(Pattern.compile("\\b(" + fields + "|(?<!-)(simple|full)-[0-9]w?|EL)\\b.{0,40}").matcher(text).results().map((found) -> found.group())).isEmpty(); }
+	@ParameterizedTest
+	@ValueSource(strings = { "/advisor", "/advice?derive=all", "/advice?sites=two&derive=all",
+			"/advice?platform=rhel-9", "/advice?network=aws", "/advice/hosts", "/evidence" })
+	void pagesNameNoFieldOrSizeByItsId(String page) throws IOException {
+		String text = NO_PROSE.matcher(this.mvc.get().uri(page).exchange().getResponse().getContentAsString())
+			.replaceAll(" ")
+			.replaceAll("<[^>]*>", " ");
+		String fields = InventoryFields.ofCluster()
+			.stream()
+			.map(InventoryField::id)
+			.filter((id) -> id.matches(".*[A-Z].*"))
+			.collect(Collectors.joining("|"));
+		assertThat(text).isNotBlank();
+		assertThat(Pattern.compile("\\b(" + fields + "|(?<!-)(simple|full)-[0-9]w?|EL)\\b.{0,40}")
+			.matcher(text)
+			.results()
+			.map((found) -> found.group())).isEmpty();
+	}
 
 }

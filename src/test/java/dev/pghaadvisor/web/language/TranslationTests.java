@@ -167,7 +167,9 @@ class TranslationTests {
 			.filter((page) -> page.startsWith("/advice?"))
 			.map((page) -> page.replace("?", "/details?"))
 			.toList());
-		pages.addAll(List.of("/advice?derive=all", "/advice/hosts?derive=all&sites=two", "/advice/hosts?network=aws&existing-data=not-sure&extensions=preloaded", "/advice/hosts?hosts=two", "/compare?a=hosts%3Done&b=derive%3Dall%26sites%3Dtwo"));
+		pages.addAll(List.of("/advice?derive=all", "/advice/hosts?derive=all&sites=two",
+				"/advice/hosts?network=aws&existing-data=not-sure&extensions=preloaded", "/advice/hosts?hosts=two",
+				"/compare?a=hosts%3Done&b=derive%3Dall%26sites%3Dtwo"));
 		return pages;
 	}
 

@@ -44,7 +44,8 @@ class ReportPagesTests {
 		assertThat(created).hasStatus(303);
 		assertThat(this.mvc.get().uri(created.getResponse().getHeader("Location") + "/details")).hasStatusOk()
 			.bodyText()
-			.contains("These assumptions cover failure rates", ">300</td>").doesNotContain("Change the assumptions");
+			.contains("These assumptions cover failure rates", ">300</td>")
+			.doesNotContain("Change the assumptions");
 	}
 
 	@Test
@@ -177,8 +178,9 @@ class ReportPagesTests {
 			.getResponse()
 			.getHeader(HttpHeaders.LOCATION);
 		assertThat(this.mvc.get().uri(path)).bodyText()
-			.contains("name=\"cluster\" value=\"orders\"", 
-					"name=\"applicationCidrs\" value=\"198.51.100.0/24, 203.0.113.0/24\"").doesNotContain("name=\"hosts[2].address\"", "name=\"databaseMemoryGb\"");
+			.contains("name=\"cluster\" value=\"orders\"",
+					"name=\"applicationCidrs\" value=\"198.51.100.0/24, 203.0.113.0/24\"")
+			.doesNotContain("name=\"hosts[2].address\"", "name=\"databaseMemoryGb\"");
 		MvcTestResult again = this.mvc.post()
 			.uri("/advice")
 			.contentType(MediaType.APPLICATION_FORM_URLENCODED)
@@ -255,24 +257,42 @@ class ReportPagesTests {
 	}
 
 	@Test
-void downloadingStoresNothingAndRefusesInvalidHosts() {
-long before = reports();
-assertThat(Forms.post(this.mvc, "/advice/bundle.zip", "cluster", "orders")).hasContentType("application/zip");
-assertThat(Forms.post(this.mvc, "/advice/bundle.zip", "vip", "10.8.0.300")).hasStatus(400).bodyText().contains("vip-error", "value=\"10.8.0.300\"");
-assertThat(reports()).isEqualTo(before); }
+	void downloadingStoresNothingAndRefusesInvalidHosts() {
+		long before = reports();
+		assertThat(Forms.post(this.mvc, "/advice/bundle.zip", "cluster", "orders")).hasContentType("application/zip");
+		assertThat(Forms.post(this.mvc, "/advice/bundle.zip", "vip", "10.8.0.300")).hasStatus(400)
+			.bodyText()
+			.contains("vip-error", "value=\"10.8.0.300\"");
+		assertThat(reports()).isEqualTo(before);
+	}
 
-@Test
-void anOlderReportShowsWhatItCarriesOverAndCanDeriveItAgain() {
-String path = Forms.create(this.mvc, "criticality", "lab", "derive", "all").getResponse().getHeader(HttpHeaders.LOCATION);
-this.database.sql("update report set entered = null where token = ?").param(path.substring("/r/".length())).update();
-Map<?, ?> again = (Map<?, ?>) this.mvc.get().uri(path).exchange().getMvcResult().getModelAndView().getModel().get("again");
-List<String> fields = new ArrayList<>();
-again.forEach((name, value) -> fields.addAll(List.of(name.toString(), value.toString())));
-assertThat(Forms.post(this.mvc, "/advice", fields.toArray(String[]::new))).bodyText().containsSubsequence("id=\"carried-over\"", "An hour", "Application subnets", "192.0.2.0/24", "deriveAgain");
-fields.addAll(List.of("deriveAgain", again.get("carriedOver").toString()));
-assertThat(Forms.post(this.mvc, "/advice", fields.toArray(String[]::new))).hasStatusOk().bodyText().doesNotContain("name=\"rto\"", "name=\"applicationCidrs\""); }
+	@Test
+	void anOlderReportShowsWhatItCarriesOverAndCanDeriveItAgain() {
+		String path = Forms.create(this.mvc, "criticality", "lab", "derive", "all")
+			.getResponse()
+			.getHeader(HttpHeaders.LOCATION);
+		this.database.sql("update report set entered = null where token = ?")
+			.param(path.substring("/r/".length()))
+			.update();
+		Map<?, ?> again = (Map<?, ?>) this.mvc.get()
+			.uri(path)
+			.exchange()
+			.getMvcResult()
+			.getModelAndView()
+			.getModel()
+			.get("again");
+		List<String> fields = new ArrayList<>();
+		again.forEach((name, value) -> fields.addAll(List.of(name.toString(), value.toString())));
+		assertThat(Forms.post(this.mvc, "/advice", fields.toArray(String[]::new))).bodyText()
+			.containsSubsequence("id=\"carried-over\"", "An hour", "Application subnets", "192.0.2.0/24",
+					"deriveAgain");
+		fields.addAll(List.of("deriveAgain", again.get("carriedOver").toString()));
+		assertThat(Forms.post(this.mvc, "/advice", fields.toArray(String[]::new))).hasStatusOk()
+			.bodyText()
+			.doesNotContain("name=\"rto\"", "name=\"applicationCidrs\"");
+	}
 
-private long reports() {
+	private long reports() {
 		return this.database.sql("select count(*) from report").query(Long.class).single();
 	}
 

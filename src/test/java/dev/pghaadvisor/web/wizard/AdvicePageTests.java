@@ -35,7 +35,8 @@ class AdvicePageTests {
 		assertThat(this.mvc.get().uri("/advice?criticality=internal")).bodyText()
 			.containsPattern(
 					"href=\"/advice\\?[a-z=&;0-9.-]*criticality=internal[^\"]*\"[^>]*>you read from replicas</a>");
-assertThat(this.mvc.get().uri("/advice/details?criticality=internal")).bodyText().contains("href=\"/rules?criticality=internal#internal-favours-simple\"");
+		assertThat(this.mvc.get().uri("/advice/details?criticality=internal")).bodyText()
+			.contains("href=\"/rules?criticality=internal#internal-favours-simple\"");
 	}
 
 	@Test

@@ -45,18 +45,20 @@ class DatabaseSizeTests {
 			.multipart()
 			.file("file", file.getBytes(StandardCharsets.UTF_8))
 			.with(SecurityMockMvcRequestPostProcessors.csrf())).bodyText()
-			.containsPattern("(?s)id=\"hosts\".*name=\"databaseSizeGb\" value=\"1433\"")
-			;
+			.containsPattern("(?s)id=\"hosts\".*name=\"databaseSizeGb\" value=\"1433\"");
 	}
 
 	@ParameterizedTest
-@CsvSource(delimiter = '|', value = { "1,5 | 2", "1.1 | 2", "500 MB | 1", "2 TB | 2048" })
-void aSizeIsRoundedUpAndReplacesTheRange(String typed, int gigabytes) {
-assertThat(this.mvc.get().uri("/advice?workload=medium").param("databaseSizeGb", typed)).hasRedirectedUrl("/advice?databaseSizeGb=" + gigabytes);
-assertThat(this.mvc.get().uri("/advice/raw/answers.yaml").param("databaseSizeGb", typed)).bodyText().contains("databaseSizeGb: " + gigabytes + "\n"); }
+	@CsvSource(delimiter = '|', value = { "1,5 | 2", "1.1 | 2", "500 MB | 1", "2 TB | 2048" })
+	void aSizeIsRoundedUpAndReplacesTheRange(String typed, int gigabytes) {
+		assertThat(this.mvc.get().uri("/advice?workload=medium").param("databaseSizeGb", typed))
+			.hasRedirectedUrl("/advice?databaseSizeGb=" + gigabytes);
+		assertThat(this.mvc.get().uri("/advice/raw/answers.yaml").param("databaseSizeGb", typed)).bodyText()
+			.contains("databaseSizeGb: " + gigabytes + "\n");
+	}
 
-@Test
-void anEmptyFieldIsNoSize() {
+	@Test
+	void anEmptyFieldIsNoSize() {
 		assertThat(this.mvc.get().uri("/advice?derive=all&databaseSizeGb=")).hasRedirectedUrl("/advice?derive=all");
 	}
 

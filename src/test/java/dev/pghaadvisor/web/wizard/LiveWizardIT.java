@@ -47,17 +47,20 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-void aTypedSizeSelectsItsRangeAndARangeClearsTheSize() {
-Page page = open(desktop()); page.navigate("/advisor");
-page.fill("#databaseSizeGb", "2 TB"); page.keyboard().press("Tab");
-assertThat(page.locator("#workload-large")).isChecked();
-assertThat(page.locator("#databaseSizeGb-means")).hasText("We plan for 2048 GB.");
-assertThat(changed(page)).containsText("Over 500 GB");
-answer(page, "workload-small");
-assertThat(page.url()).contains("workload=small").doesNotContain("databaseSizeGb"); }
+	void aTypedSizeSelectsItsRangeAndARangeClearsTheSize() {
+		Page page = open(desktop());
+		page.navigate("/advisor");
+		page.fill("#databaseSizeGb", "2 TB");
+		page.keyboard().press("Tab");
+		assertThat(page.locator("#workload-large")).isChecked();
+		assertThat(page.locator("#databaseSizeGb-means")).hasText("We plan for 2048 GB.");
+		assertThat(changed(page)).containsText("Over 500 GB");
+		answer(page, "workload-small");
+		assertThat(page.url()).contains("workload=small").doesNotContain("databaseSizeGb");
+	}
 
-@Test
-void visitingTheRulesPageKeepsTheAnswers() {
+	@Test
+	void visitingTheRulesPageKeepsTheAnswers() {
 		// Leaving the page cancels the live request.
 		expectAbort();
 		Page page = open(desktop());

@@ -75,7 +75,11 @@ class SafeDefaultsTests {
 
 	@Test
 	void aDerivedAnswerIsShownAsAssumedAndNeverDecidesTheDesign() {
-		assertThat(this.mvc.get().uri(Forms.create(this.mvc, "criticality", "internal", "derive", "all").getResponse().getHeader(HttpHeaders.LOCATION))).bodyText()
+		assertThat(this.mvc.get()
+			.uri(Forms.create(this.mvc, "criticality", "internal", "derive", "all")
+				.getResponse()
+				.getHeader(HttpHeaders.LOCATION)))
+			.bodyText()
 			.contains("Limit: 3600 s (assumed)")
 			.containsSubsequence("You answered:", "We assumed:", "RTO: An hour")
 			.doesNotContainPattern("You answered:.*RTO: An hour");
@@ -111,7 +115,8 @@ class SafeDefaultsTests {
 	void aPageItsFormAndItsFilesUseTheSameHardware() {
 		assertThat(this.mvc.get().uri("/advice?workload=large")).bodyText()
 			.contains("64 GB of RAM", "name=\"derive\" value=\"hardware\"");
-assertThat(this.mvc.get().uri("/advice/hosts?workload=large")).bodyText().contains("name=\"databaseMemoryGb\" value=\"\" placeholder=\"64\"");
+		assertThat(this.mvc.get().uri("/advice/hosts?workload=large")).bodyText()
+			.contains("name=\"databaseMemoryGb\" value=\"\" placeholder=\"64\"");
 		assertThat(answersFile("workload=large&derive=hardware")).contains("databaseMemoryGb: 64", "backups: none");
 	}
 

@@ -38,8 +38,15 @@ class ShortWizardTests {
 
 		assertThat(prompts).filteredOn((prompt) -> prompt.isAt(Prompt.Place.FIRST))
 			.extracting(Prompt::question)
-			.containsExactly("criticality", "workload", "existing-data", "availability", "rpo", "read-scaling", "drivers", "routing", "sites", "failover-errors", "host-failures", "hosts", "network", "load-balancer", "platform", "team")
-.containsAll(this.advisor.ruleBook().rules().stream().filter((rule) -> rule.effects().stream().anyMatch((effect) -> effect.side().isPresent())).flatMap((rule) -> rule.when().keySet().stream().filter((question) -> !unfolds(question, rule.when()))).toList());
+			.containsExactly("criticality", "workload", "existing-data", "availability", "rpo", "read-scaling",
+					"drivers", "routing", "sites", "failover-errors", "host-failures", "hosts", "network",
+					"load-balancer", "platform", "team")
+			.containsAll(this.advisor.ruleBook()
+				.rules()
+				.stream()
+				.filter((rule) -> rule.effects().stream().anyMatch((effect) -> effect.side().isPresent()))
+				.flatMap((rule) -> rule.when().keySet().stream().filter((question) -> !unfolds(question, rule.when())))
+				.toList());
 		assertThat(prompts).filteredOn((prompt) -> prompt.isAt(Prompt.Place.FOLLOW_UP))
 			.noneMatch((prompt) -> prompt.label().isEmpty());
 		assertThat(this.mvc.get().uri("/advisor")).bodyText()
@@ -134,8 +141,15 @@ class ShortWizardTests {
 		return settings.get("footprint") + " " + settings.get("entry");
 	}
 
-/** A follow-up is open for the only answers with which its rule applies. */
-private boolean unfolds(String question, Map<String, ? extends Collection<String>> when) {
-return this.advisor.questionnaire().prompt(question).open().entrySet().stream().anyMatch((open) -> when.containsKey(open.getKey()) && open.getValue().containsAll(when.get(open.getKey()))); }
+	/** A follow-up is open for the only answers with which its rule applies. */
+	private boolean unfolds(String question, Map<String, ? extends Collection<String>> when) {
+		return this.advisor.questionnaire()
+			.prompt(question)
+			.open()
+			.entrySet()
+			.stream()
+			.anyMatch(
+					(open) -> when.containsKey(open.getKey()) && open.getValue().containsAll(when.get(open.getKey())));
+	}
 
 }

@@ -124,8 +124,7 @@ final class LiveReport implements Report {
 				changes(), warnings(), blockers(), sides(), sizes(), rebuild(), machines(), ports(), settings(),
 				availability(), facts().steps().stream().map(Message::english).toList(), this.recommendation.missing(),
 				(this.plan != null) ? Topology.svg(this.plan) : "", rulesVersion(), generatorVersion(), alternatives(),
-				comparison(), facts(), decision(), this.change,
-				comparison().isEmpty() ? null : Replay.of(Replay.nearest(machines())));
+				comparison(), facts(), decision(), this.change, replay());
 	}
 
 	@Override
@@ -281,6 +280,12 @@ final class LiveReport implements Report {
 	@Override
 	public boolean single() {
 		return this.plan != null && this.plan.shape().single();
+	}
+
+	/** The recordings have a virtual IP, so they say little about other entry points. */
+	@Override
+	public @Nullable Replay replay() {
+		return (facts().vip().isEmpty() || comparison().isEmpty()) ? null : Replay.of(Replay.nearest(machines()));
 	}
 
 }

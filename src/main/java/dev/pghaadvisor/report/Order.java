@@ -52,9 +52,7 @@ public record Order(long count, Message kind, Message size) {
 	/** The order's total, and what its sizes follow from. */
 	static List<Message> sizing(ClusterPlan plan) {
 		boolean stated = plan.inventory().find(InventoryFields.DATABASE_SIZE_GB).isPresent();
-		return List.of(Message.of("order.in-total", total(plan, plan.shape().nodes())).then(reasons(plan)),
-				Message.of(stated ? "order.stated-size" : "order.assumed-size", plan.databaseGb(),
-						plan.advice().answers().get(WriteLoad.CHOICE).peak()));
+return Stream.of(Message.of("order.in-total", total(plan, plan.shape().nodes())), Message.of(stated ? "order.stated-size" : "order.size-assumed", plan.databaseGb(), plan.advice().answers().get(WriteLoad.CHOICE).peak()), reasons(plan)).filter((one) -> !one.equals(Message.NONE)).toList();
 	}
 
 	/** Why we recommend each machine beyond three. */

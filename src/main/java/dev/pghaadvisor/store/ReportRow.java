@@ -50,6 +50,9 @@ class ReportRow implements Persistable<String> {
 	@Column(length = MAX_CHARACTERS)
 	private @Nullable String smallZip;
 
+	@Column(length = MAX_CHARACTERS)
+	private @Nullable String entered;
+
 	@Transient
 	private boolean stored;
 
@@ -122,6 +125,14 @@ class ReportRow implements Persistable<String> {
 
 	@Nullable String smallZip() {
 		return this.smallZip;
+	}
+
+	@Nullable String entered() {
+		return this.entered;
+	}
+
+	void addEntered(String json) {
+		this.entered = json;
 	}
 
 	void addSmallZip(String json, @Nullable String sha256) {

@@ -135,16 +135,20 @@ public abstract class BrowserTest {
 				&& !message.location().contains("/css/") && !message.location().contains("/webjars/");
 	}
 
-	/** Expands the hosts section, which is collapsed until the user clicks its link. */
+	/** Goes from the recommendation to the third step. */
 	protected static void enterHosts(Page page) {
+		page.waitForLoadState();
 		if (!page.locator("form.inventory").isVisible()) {
-			page.locator(".actions a[href='#inventory']").click();
+			page.locator("#get-files").click();
+			page.locator("form.inventory").waitFor();
+			page.waitForLoadState();
 		}
 	}
 
 	/** Creates a report from the form's current values. */
 	protected static void create(Page page) {
 		enterHosts(page);
+		unfold(page, "#sharing");
 		page.locator("#create").click();
 	}
 
@@ -154,6 +158,12 @@ public abstract class BrowserTest {
 		if (folder != null) {
 			page.screenshot(
 					new Page.ScreenshotOptions().setFullPage(true).setPath(Path.of(folder).resolve(name + ".png")));
+		}
+	}
+
+	protected static void unfold(Page page, String details) {
+		if (page.locator(details).getAttribute("open") == null) {
+			page.locator(details + " > summary").click();
 		}
 	}
 

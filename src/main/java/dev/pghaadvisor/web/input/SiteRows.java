@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.shape.Role;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,11 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 
 	String layout() {
 		return members().stream().map((row) -> String.join("+", row.roleIds())).collect(Collectors.joining(" "));
+	}
+
+	boolean isUntouched() {
+		return isSuggested() && this.rows.stream()
+			.allMatch((row) -> row.values().keySet().stream().filter(row::has).allMatch(StatedRoles.FIELD::equals));
 	}
 
 	boolean isSuggested() {

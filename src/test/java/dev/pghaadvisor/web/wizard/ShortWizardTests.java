@@ -1,5 +1,6 @@
 package dev.pghaadvisor.web.wizard;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -32,13 +33,20 @@ class ShortWizardTests {
 	private Advisor advisor;
 
 	@Test
-	void twelveQuestionsAreOpenUnderFiveTopics() {
+	void everyQuestionThatDecidesTheDesignIsOpenUnderFiveTopics() {
 		List<Prompt> prompts = this.advisor.questionnaire().prompts();
 
 		assertThat(prompts).filteredOn((prompt) -> prompt.isAt(Prompt.Place.FIRST))
 			.extracting(Prompt::question)
-			.containsExactly("criticality", "workload", "existing-data", "availability", "rpo", "read-scaling", "sites",
-					"failover-errors", "hosts", "network", "platform", "team");
+			.containsExactly("criticality", "workload", "existing-data", "availability", "rpo", "read-scaling",
+					"drivers", "routing", "sites", "failover-errors", "host-failures", "hosts", "network",
+					"load-balancer", "platform", "team")
+			.containsAll(this.advisor.ruleBook()
+				.rules()
+				.stream()
+				.filter((rule) -> rule.effects().stream().anyMatch((effect) -> effect.side().isPresent()))
+				.flatMap((rule) -> rule.when().keySet().stream().filter((question) -> !unfolds(question, rule.when())))
+				.toList());
 		assertThat(prompts).filteredOn((prompt) -> prompt.isAt(Prompt.Place.FOLLOW_UP))
 			.noneMatch((prompt) -> prompt.label().isEmpty());
 		assertThat(this.mvc.get().uri("/advisor")).bodyText()
@@ -131,6 +139,17 @@ class ShortWizardTests {
 	private String layout(Answers answers) {
 		Map<String, String> settings = this.advisor.ruleBook().advise(answers).settings().asMap();
 		return settings.get("footprint") + " " + settings.get("entry");
+	}
+
+	/** A follow-up is open for the only answers with which its rule applies. */
+	private boolean unfolds(String question, Map<String, ? extends Collection<String>> when) {
+		return this.advisor.questionnaire()
+			.prompt(question)
+			.open()
+			.entrySet()
+			.stream()
+			.anyMatch(
+					(open) -> when.containsKey(open.getKey()) && open.getValue().containsAll(when.get(open.getKey())));
 	}
 
 }

@@ -1,10 +1,10 @@
-package dev.pghaadvisor.advice.layout;
+package dev.pghaadvisor.advice;
 
 import java.util.Map;
 import java.util.Optional;
 
 import dev.pghaadvisor.advice.intent.Intent;
-
+import dev.pghaadvisor.advice.layout.Layout;
 import dev.pghaadvisor.plan.inventory.WitnessBackups;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.AnswerSource;
@@ -14,7 +14,7 @@ import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.Words;
 
 /** The hosts decide whether the witness or another machine keeps the backups. */
-public final class BackupPlace {
+final class BackupPlace {
 
 	private static final String QUESTION = "backups";
 
@@ -46,7 +46,7 @@ public final class BackupPlace {
 	}
 
 	/** Says that the witness can't keep the backups, although the user chose it. */
-	public static Optional<Finding> notice(Answers asked, Shape shape) {
+	static Optional<Finding> notice(Answers asked, Shape shape) {
 		return (asked.is(QUESTION, WITNESS) && asked.answer(QUESTION).source() == AnswerSource.GIVEN
 				&& shape.extraBackupHost())
 						? Optional.of(Finding.notice("backups-need-a-host", Finding.Kind.RISK, Harm.SERIOUS,

@@ -1,4 +1,4 @@
-package dev.pghaadvisor.advice.layout;
+package dev.pghaadvisor.advice;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.layout.Layout;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.WitnessBackups;
+import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.questionnaire.Answers;
 
 /**
@@ -82,7 +84,7 @@ final class OpenAnswers {
 		int typed = intent.layout().hosts().size();
 		return intent.isOpen() && answers.is("hosts", "two") && answers.is("etcd", "none")
 				&& !answers.is("sites", "two", "distant") && answers.is("host-failures", "one")
-				&& (typed == 0 || typed == CountedLayout.FEWEST) && answers.questionnaire().offers(WITNESS)
+				&& (typed == 0 || typed == Footprint.SIMPLE_2W.hosts()) && answers.questionnaire().offers(WITNESS)
 				&& Stream
 					.of(InventoryFields.BACKUP_HOST_ADDRESS, InventoryFields.S3_BUCKET, InventoryFields.STANDBY_HOSTS)
 					.noneMatch((field) -> intent.fields().containsKey(field.id()));

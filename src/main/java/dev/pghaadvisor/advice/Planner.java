@@ -1,6 +1,7 @@
 package dev.pghaadvisor.advice;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,9 +10,10 @@ import java.util.Optional;
 
 import dev.pghaadvisor.advice.earlier.Upgrades;
 import dev.pghaadvisor.advice.intent.Intent;
-import dev.pghaadvisor.advice.layout.BackupPlace;
 import dev.pghaadvisor.advice.layout.Layout;
+import dev.pghaadvisor.advice.layout.LayoutNotices;
 import dev.pghaadvisor.advice.layout.Layouts;
+import dev.pghaadvisor.advice.layout.Search;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.BrokenInvariantException;
@@ -42,17 +44,40 @@ record Planner(Intent intent, Layout layout) {
 
 	/** Returns empty if the request has no layout. */
 	static Optional<Planner> of(RuleBook book, Intent intent) {
-		return layouts(book, intent).choose().map((layout) -> new Planner(intent, layout));
+		return choose(book, intent, new Search()).map((layout) -> new Planner(intent, layout));
 	}
 
 	/** Judges the request's cluster without planning it. */
 	static Optional<Trial> trial(RuleBook book, Intent intent) {
-		Layouts layouts = layouts(book, intent);
-		return layouts.choose().flatMap(layouts::trial);
+		Search search = new Search();
+		return choose(book, intent, search).flatMap(search::trial);
 	}
 
-	private static Layouts layouts(RuleBook book, Intent intent) {
-		return new Layouts(book, intent, (answers) -> Upgrades.suggestions(intent, answers));
+	/**
+	 * Tries the other open settings, each with its best layout, while a requirement is
+	 * unmet.
+	 */
+	private static Optional<Layout> choose(RuleBook book, Intent intent, Search search) {
+		Layouts layouts = new Layouts(book, intent.layout(), search);
+		Answers answers = OpenAnswers.preferred(intent);
+		return fitted(layouts, intent, answers).map((usual) -> {
+			Layout best = search.best(usual,
+					OpenAnswers.alternatives(intent, usual)
+						.flatMap((change) -> fitted(layouts, intent, answers.adjusted(change)).stream())
+						.iterator());
+			return (best == usual) ? usual : best.noting(
+					LayoutNotices.otherSettings(search.trial(usual).orElseThrow(), search.trial(best).orElseThrow()));
+		});
+	}
+
+	/** Some answers depend on the layout's hosts, so they can't be replaced earlier. */
+	private static Optional<Layout> fitted(Layouts layouts, Intent intent, Answers answers) {
+		return layouts.choose(answers).flatMap((layout) -> {
+			Map<String, String> change = new HashMap<>(BackupPlace.change(intent, layout));
+			change.putAll(OpenAnswers.fitting(intent, layout));
+			change.putAll(Upgrades.suggestions(intent, layout.advice().answers()));
+			return change.isEmpty() ? Optional.of(layout) : layouts.choose(layout.advice().answers().adjusted(change));
+		});
 	}
 
 	ClusterPlan plan() {

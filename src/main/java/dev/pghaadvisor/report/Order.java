@@ -49,10 +49,16 @@ public record Order(long count, Message kind, Message size) {
 		return order;
 	}
 
-	/** The order's total, and what its sizes follow from. */
+	/** The order's total, and what its sizes and counts follow from. */
 	static List<Message> sizing(ClusterPlan plan) {
 		boolean stated = plan.inventory().find(InventoryFields.DATABASE_SIZE_GB).isPresent();
-return Stream.of(Message.of("order.in-total", total(plan, plan.shape().nodes())), Message.of(stated ? "order.stated-size" : "order.size-assumed", plan.databaseGb(), plan.advice().answers().get(WriteLoad.CHOICE).peak()), reasons(plan)).filter((one) -> !one.equals(Message.NONE)).toList();
+		return Stream
+			.of(Message.of("order.in-total", total(plan, plan.shape().nodes())),
+					Message.of(stated ? "order.stated-size" : "order.size-assumed", plan.databaseGb(),
+							plan.advice().answers().get(WriteLoad.CHOICE).peak()),
+					reasons(plan))
+			.filter((one) -> !one.equals(Message.NONE))
+			.toList();
 	}
 
 	/** Why we recommend each machine beyond three. */

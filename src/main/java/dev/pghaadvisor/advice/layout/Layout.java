@@ -37,7 +37,7 @@ public record Layout(Advice advice, Shape shape, @Nullable Shape before, int unu
 	}
 
 	/** A notice that suggests a change comes first. */
-	Layout noting(Finding notice) {
+	public Layout noting(Finding notice) {
 		List<Finding> all = new ArrayList<>(this.notices);
 		all.add(notice.change().isEmpty() ? all.size() : 0, notice);
 		return new Layout(this.advice, this.shape, this.before, this.unused, all);

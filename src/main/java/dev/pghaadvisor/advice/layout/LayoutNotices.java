@@ -38,7 +38,7 @@ public final class LayoutNotices {
 	}
 
 	/** Names a requirement that the usual settings would have missed. */
-	static Finding otherSettings(Trial usual, Trial chosen) {
+	public static Finding otherSettings(Trial usual, Trial chosen) {
 		String gained = usual.unmet()
 			.stream()
 			.filter((question) -> chosen.statuses().get(question) != usual.statuses().get(question))

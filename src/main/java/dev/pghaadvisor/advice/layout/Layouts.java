@@ -1,13 +1,9 @@
 package dev.pghaadvisor.advice.layout;
 
-import java.util.HashMap;
 import java.util.Iterator;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 import dev.pghaadvisor.advice.intent.AskedLayout;
-import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -23,8 +19,6 @@ import dev.pghaadvisor.rules.RuleBook;
  * <li>A running cluster keeps its layout instead ({@link RunningLayout}). For a new one,
  * the number of hosts selects a preset ({@link CountedLayout}).
  * <li>Stated roles or an existing etcd change that layout ({@link StatedLayout}).
- * <li>If a requirement is still unmet, the search repeats this with the other
- * {@link OpenAnswers}.
  * </ol>
  */
 public final class Layouts {
@@ -33,20 +27,12 @@ public final class Layouts {
 
 	private final AskedLayout asked;
 
-	private final Intent intent;
+	private final Search search;
 
-	private final Search search = new Search();
-
-	private final Function<Answers, Map<String, String>> kept;
-
-	/**
-	 * @param kept the answers that replace today's suggestions, once the hosts are known
-	 */
-	public Layouts(RuleBook book, Intent intent, Function<Answers, Map<String, String>> kept) {
-		this.kept = kept;
+	public Layouts(RuleBook book, AskedLayout asked, Search search) {
 		this.book = book;
-		this.intent = intent;
-		this.asked = intent.layout();
+		this.asked = asked;
+		this.search = search;
 	}
 
 	/**
@@ -54,37 +40,9 @@ public final class Layouts {
 	 * @throws InvalidInventoryException if the roles are unsafe, or out of a running
 	 * cluster's reach
 	 */
-	public Optional<Layout> choose() {
-		Answers answers = OpenAnswers.preferred(this.intent);
-		return fitted(answers).map((usual) -> {
-			Layout best = this.search.best(usual,
-					OpenAnswers.alternatives(this.intent, usual)
-						.flatMap((change) -> fitted(answers.adjusted(change)).stream())
-						.iterator());
-			return (best == usual) ? usual
-					: best.noting(LayoutNotices.otherSettings(trial(usual).orElseThrow(), trial(best).orElseThrow()));
-		});
-	}
-
-	/** The layout's verdicts on example hosts. */
-	public Optional<Trial> trial(Layout layout) {
-		return this.search.trial(layout);
-	}
-
-	private Optional<Layout> fitted(Answers answers) {
-		return informed(answers).flatMap((layout) -> {
-			Map<String, String> change = new HashMap<>(BackupPlace.change(this.intent, layout));
-			change.putAll(OpenAnswers.fitting(this.intent, layout));
-			change.putAll(this.kept.apply(layout.advice().answers()));
-			return change.isEmpty() ? Optional.of(layout) : informed(layout.advice().answers().adjusted(change));
-		});
-	}
-
-	/**
-	 * Suggestions such as strict mode depend on the hosts that the cluster really has.
-	 */
-	private Optional<Layout> informed(Answers answers) {
+	public Optional<Layout> choose(Answers answers) {
 		return of(answers).flatMap((layout) -> {
+			// Suggestions such as strict mode depend on the real hosts.
 			Answers informed = layout.advice().given().isPresent() ? answers.knowing(layout.facts()) : answers;
 			return informed.options().equals(answers.options()) ? Optional.of(layout) : of(informed);
 		});

@@ -13,7 +13,7 @@ import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.rules.Advice;
 
 /** Judges one request's candidates on example hosts, each at most once. */
-final class Search {
+public final class Search {
 
 	private static final Comparator<Trial> FEWEST_UNMET = Comparator.comparing((Trial trial) -> trial.missed().size())
 		.thenComparing((trial) -> trial.nodes().single())
@@ -25,7 +25,7 @@ final class Search {
 	 * The first of the candidates that meet the most. Stops once no later one could meet
 	 * more.
 	 */
-	Layout best(Layout first, Iterator<Layout> others) {
+	public Layout best(Layout first, Iterator<Layout> others) {
 		Layout best = first;
 		while (trial(best).filter(Trial::mightImprove).isPresent() && others.hasNext()) {
 			Trial known = trial(best).orElseThrow();
@@ -38,7 +38,7 @@ final class Search {
 	}
 
 	/** Returns empty if the other settings rule this layout out. */
-	Optional<Trial> trial(Layout layout) {
+	public Optional<Trial> trial(Layout layout) {
 		return this.judged.computeIfAbsent(layout.advice(), (advice) -> {
 			try {
 				Inventory example = Inventory.example(layout.shape());

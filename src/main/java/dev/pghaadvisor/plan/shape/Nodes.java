@@ -242,9 +242,8 @@ public record Nodes(List<Set<Role>> roles) {
 
 	/** Returns whether the cluster survives the loss of any two database hosts. */
 	public boolean survivesTwo() {
-		List<Integer> databases = positions(Role.POSTGRESQL).boxed().toList();
-		return databases.size() > 1 && databases.stream()
-			.allMatch((one) -> databases.stream().allMatch((other) -> one >= other || survives(Set.of(one, other))));
+		int lostVotes = Math.min(2, etcdMembers() - dedicated(Role.ETCD));
+		return databases() > 2 && (etcdMembers() == 0 || etcdMembers() - lostVotes >= quorum());
 	}
 
 	/**

@@ -42,8 +42,9 @@ record SheetFields(HostSheet sheet) {
 			String prefix = first.name(index) + ".";
 			// Without roles, the report explains the recommended layout instead of
 			// calling it the user's.
-			HostRow row = completed(first, index).with(StatedRoles.FIELD, (first.isSuggested() && !Built.isIn(fields))
-					? "" : String.join(", ", first.rows().get(index).roleIds()));
+			HostRow row = completed(first, index).with(StatedRoles.FIELD,
+					(first.isSuggested() && first.followsFromPosition() && !Built.isIn(fields)) ? ""
+							: String.join(", ", first.rows().get(index).roleIds()));
 			row.values().keySet().stream().filter(row::has).forEach((id) -> fields.set(prefix + id, row.value(id)));
 		}
 		if (this.sheet.sites().size() == 1) {

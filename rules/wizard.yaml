@@ -10,13 +10,14 @@
   derive: { from: workload, note: from the database's size, options: { small: low } }
 - { question: work, label: Queries }
 - question: connections
+  place: hosts
   label: Connections
   derive:
     from: workload
     note: from the database's size
     options: { small: under-100 }
     cases: [{ when: { routing: [pooling] }, then: 100-500 }]
-- { question: extensions, label: Preloaded extensions }
+- { question: extensions, place: hosts, label: Preloaded extensions }
 
 - question: availability
   place: first
@@ -42,13 +43,19 @@
     from: criticality
     note: from what an outage costs, your hosts and your platform
     options: { business: strict, revenue: strict, mission-critical: strict }
-    # Quorum commit needs Patroni 4 and a spare replica. Between two sites, only zero loss is worth the round trip.
-    # With zero loss, the question above decides on strict mode.
+    # Quorum commit needs Patroni 4, and strict mode a spare replica.
+    # With zero loss, commits wait in any case, and the question above decides on strict mode.
     cases:
+      - { when: { hosts: [one] }, then: by-need }
+      - { when: { hosts: [two], etcd: [none] }, then: by-need }
+      - { when: { criticality: [business, revenue, mission-critical], rpo: [minutes, seconds], platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }, then: sync }
+      - { when: { criticality: [business, revenue, mission-critical], rpo: [minutes, seconds], hosts: [two, two-and-witness] }, then: sync }
+      - { when: { criticality: [business, revenue, mission-critical], rpo: [minutes, seconds], hosts: [three], sites: [two-and-witness] }, then: sync }
+      - { when: { criticality: [business, revenue, mission-critical], rpo: [minutes, seconds], reporting: [replica] }, then: sync }
       - { when: { platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }, then: by-need }
-      - { when: { hosts: [one, two, two-and-witness] }, then: by-need }
+      - { when: { hosts: [two, two-and-witness] }, then: by-need }
       - { when: { rpo: [zero], without-standby: [stop] }, then: quorum }
-      - { when: { sites: [two-and-witness] }, then: by-need }
+      - { when: { sites: [two-and-witness], rpo: [zero] }, then: by-need }
       - { when: { reporting: [replica] }, then: by-need }
       - { when: { rpo: [zero] }, then: quorum }
 - question: rto
@@ -60,7 +67,8 @@
     cases: [{ when: { criticality: [lab, internal] }, then: hour }]
 
 - { question: read-scaling, place: first }
-- { question: routing, label: Pooling }
+- { question: drivers, place: first, label: Connection strings }
+- { question: routing, place: first, label: Pooling }
 - question: pooler
   label: PgBouncer
   when: { routing: [pooling, advanced] }
@@ -68,12 +76,17 @@
 - question: read-age
   label: Replica lag
   when: { read-scaling: [planned, now] }
-  derive: { from: rto, note: from your outage limit, options: { 60s: seconds, 45s: seconds, 30s: seconds } }
+  derive:
+    from: rto
+    note: from your outage limit
+    options: { 60s: seconds, 45s: seconds, 30s: seconds }
+    cases:
+      - { when: { work: [mixed, analytics], read-scaling: [planned, now], reporting: [none], rto: [hour, minutes] }, then: minutes }
+      - { when: { work: [mixed, analytics], read-scaling: [planned, now], reporting: [none] }, then: reports }
 - question: read-fallback
   label: Read fallback
   when: { read-scaling: [planned, now] }
   derive: { from: hosts, note: from your number of hosts, options: { two-and-witness: leader } }
-- { question: drivers, label: Connection strings }
 - { question: reporting, label: Reporting replica, when: { hosts: [three, five, eight-or-more] } }
 
 - { question: sites, place: first, label: Sites }
@@ -81,11 +94,18 @@
 - question: failover-errors
   place: first
   derive: { from: criticality, on-request: true, note: from what an outage costs, options: { lab: tolerated, internal: tolerated } }
-- { question: host-failures, label: Simultaneous failures, when: { hosts: [five, eight-or-more] } }
+- { question: host-failures, place: first, label: Simultaneous failures }
 - { question: failure-domains, label: Hardware }
 - question: watchdog
   label: Watchdog
-  derive: { from: criticality, note: from what an outage costs, options: { revenue: by-need, mission-critical: by-need } }
+  derive:
+    from: criticality
+    note: from what an outage costs
+    options: { business: softdog, revenue: by-need, mission-critical: by-need }
+    # No host takes over automatically.
+    cases:
+      - { when: { criticality: [business], hosts: [one] }, then: none }
+      - { when: { criticality: [business], hosts: [two], etcd: [none] }, then: none }
 
 - { question: hosts, place: first }
 - question: backups
@@ -100,14 +120,14 @@
     cases:
       - { when: { criticality: [internal, business, revenue, mission-critical], network: [aws] }, then: s3 }
       - { when: { criticality: [internal, business, revenue, mission-critical], hosts: [two-and-witness], sites: [one, three], etcd: [none] }, then: witness }
+- { question: etcd, place: follow-up, label: Existing etcd, open: { hosts: [two] } }
 - { question: network, place: first }
-- { question: load-balancer, place: follow-up, when: { network: [same-l2, routed, other-cloud, openstack], drivers: [single-host, unknown] }, label: Existing load balancer }
+- { question: load-balancer, place: first, label: Existing load balancer }
 - { question: platform, place: first }
 - { question: team, place: first }
 - question: monitoring
   label: Monitoring
   derive: { from: criticality, note: from what an outage costs, options: { business: prometheus, revenue: prometheus, mission-critical: prometheus } }
-- { question: etcd, label: Existing etcd }
 - { question: postgresql, label: PostgreSQL version }
 - { question: packages, label: Packages }
 

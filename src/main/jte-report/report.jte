@@ -5,6 +5,10 @@
 !{var why = (String.join(" ", brief.why().stream().map(String::valueOf).toList()) + " " + view.advised()).strip();}
 !{boolean opens = view.decision().haproxy() != null && !view.facts().suggested();}
 # ${text(view.headline())}
+@for(var gain : view.decision().gains())
+
+${text(gain.english())}
+@endfor
 
 @template.haproxy(view = view, why = opens ? why : "")
 

@@ -81,8 +81,7 @@ final class LiveReport implements Report {
 		this.advice = recommendation.advice();
 		this.plan = recommendation.plan();
 		this.change = change;
-		this.instead = Alternatives.verdict(this.advice)
-			.filter((one) -> change == null && (this.plan == null || this.plan.inventory().isExample()));
+		this.instead = Alternatives.verdict(this.advice).filter((one) -> change == null);
 		this.headline = SingletonSupplier.of(() -> this.instead.map((one) -> one.message().replaceFirst("[.]$", ""))
 			.orElseGet(() -> (change != null) ? change.headline().english()
 					: Wording.headline(this.plan, recommendation.keepsRunning())));
@@ -126,7 +125,7 @@ final class LiveReport implements Report {
 				changes(), warnings(), blockers(), sides(), sizes(), rebuild(), machines(), ports(), settings(),
 				availability(), facts().steps().stream().map(Message::english).toList(), this.recommendation.missing(),
 				(this.plan != null) ? Topology.svg(this.plan) : "", rulesVersion(), generatorVersion(), alternatives(),
-				comparison(), facts(), decision(), this.change, comparison().isEmpty() ? null : Replay.of(machines()),
+				comparison(), facts(), decision(), this.change, replay(),
 				clientSettings());
 	}
 
@@ -288,6 +287,12 @@ final class LiveReport implements Report {
 	@Override
 	public boolean single() {
 		return this.plan != null && this.plan.shape().single();
+	}
+
+	/** The recordings have a virtual IP, so they say little about other entry points. */
+	@Override
+	public @Nullable Replay replay() {
+		return (facts().vip().isEmpty() || comparison().isEmpty()) ? null : Replay.of(machines());
 	}
 
 }

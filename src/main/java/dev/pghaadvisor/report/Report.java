@@ -88,6 +88,8 @@ public interface Report {
 
 	@Nullable ClusterChange clusterChange();
 
+	@Nullable Replay replay();
+
 	@Nullable ClientSettings clientSettings();
 
 	/** Returns whether the cluster has one member, so that nothing fails over. */

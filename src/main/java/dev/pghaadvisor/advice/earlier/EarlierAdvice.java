@@ -95,9 +95,12 @@ final class EarlierAdvice {
 			.stream()
 			.filter((answer) -> answer.source() == AnswerSource.DERIVED)
 			.map(Answer::question)
-			.filter((question) -> question.id().equals("write-load") || across && question.id().equals("replication"))
+			.filter((question) -> question.id().equals("write-load")
+
+					|| across && question.id().equals("replication"))
 			.collect(Collectors.toMap(Question::id, Question::defaultOption));
-		return (Built.isIn(intent.fields()) && !defaults.isEmpty()) ? intent.answering(defaults) : intent;
+		return (intent.layout().running() == null) ? intent
+				: intent.answering(Built.isIn(intent.fields()) ? defaults : Map.of()).keeping(Intent.Kept.SUGGESTIONS);
 	}
 
 	/** A request without derived answers can predate the question about replication. */

@@ -11,6 +11,7 @@ import java.util.Optional;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.StatedSize;
+import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Named;
@@ -91,6 +92,10 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		if (size != null) {
 			size(size, replaced).ifPresent((gigabytes) -> built.put(StatedSize.FIELD, gigabytes));
 			superfluous |= !size.equals(built.get(StatedSize.FIELD));
+		}
+		if (built.containsKey(StatedSize.FIELD) && !Built.isIn(built)) {
+			// The size selects its range, so the range is no answer of its own.
+			raw.remove(DatabaseSize.CHOICE.id());
 		}
 		query.keySet()
 			.stream()

@@ -125,8 +125,7 @@ final class LiveReport implements Report {
 				changes(), warnings(), blockers(), sides(), sizes(), rebuild(), machines(), ports(), settings(),
 				availability(), facts().steps().stream().map(Message::english).toList(), this.recommendation.missing(),
 				(this.plan != null) ? Topology.svg(this.plan) : "", rulesVersion(), generatorVersion(), alternatives(),
-				comparison(), facts(), decision(), this.change, replay(),
-				clientSettings());
+				comparison(), facts(), decision(), this.change, replay(), clientSettings());
 	}
 
 	@Override

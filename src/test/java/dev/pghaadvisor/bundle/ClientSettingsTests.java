@@ -9,14 +9,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Checks that every driver's snippet follows the plan. The lab's suite {@code clients} runs them. */
+/**
+ * Checks that every driver's snippet follows the plan. The lab's suite {@code clients}
+ * runs them.
+ */
 class ClientSettingsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "criticality=lab, 192.0.2.100, 5432, true", "encryption=plain, 192.0.2.100, 5000, false",
-			"routing=pooling, 192.0.2.100, 6000, true", "drivers=multi-host, 192.0.2.13, 5432, true", "network=aws, BALANCER, 5432, true" })
+			"routing=pooling, 192.0.2.100, 6000, true", "drivers=multi-host, 192.0.2.13, 5432, true",
+			"network=aws, BALANCER, 5432, true" })
 	void everySnippetHasTheClustersAddressAndTls(String answer, String host, String port, boolean tls) {
-		ClusterPlan plan = Recommendations.ADVISOR.evaluate(Recommendations.answers("derive=all&" + answer), Map.of("database", "shop", "applicationUser", "till")).plan();
+		ClusterPlan plan = Recommendations.ADVISOR
+			.evaluate(Recommendations.answers("derive=all&" + answer),
+					Map.of("database", "shop", "applicationUser", "till"))
+			.plan();
 		assertThat(ClientSettings.of(plan).drivers()).hasSize(7).allSatisfy((driver) -> {
 			assertThat(driver.code()).contains(host, port, "shop", "till").containsIgnoringCase("keepalive");
 			assertThat(driver.code().contains("ca.crt")).as(driver.code()).isEqualTo(tls);

@@ -51,7 +51,7 @@ class DesignClaimsTests {
 	@ParameterizedTest
 	@EnumSource
 	void everyFailureRanThreeTimesAndLostNoCommit(RecordedFailure failure) {
-		assertThat(Replay.setups(failure)).contains(RecordedSetup.SHARED_HOSTS, RecordedSetup.OWN_HOSTS);
+		assertThat(Replay.setups(failure)).contains(RecordedSetup.SHARED_HOSTS);
 		Stream.concat(Stream.of(RecordedSetup.SIMPLE), Replay.setups(failure).stream())
 			.forEach((setup) -> assertThat(failure.takes(setup)).hasSize(3)
 				.flatMap(DesignRecording.Take::clients)

@@ -114,8 +114,9 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 	}
 
 	/**
-	 * Each run must be within the bounds saved with it. Earlier formulas left out the wait of quorum commit, so its median is compared with the time that reports print today. With random packet
-	 * loss, the median is random too.
+	 * Each run must be within the bounds saved with it. Earlier formulas left out the
+	 * wait of quorum commit, so its median is compared with the time that reports print
+	 * today. With random packet loss, the median is random too.
 	 */
 	private void forecast(Evidence.Drill drill, ClusterPlan plan, List<String> complaints) {
 		Evidence.Expected forecast = drill.forecast();

@@ -36,8 +36,8 @@ class RecordedEvidenceTests {
 
 	/** Reasons for accepted failures, each for one run and one broken promise. */
 	private static final Map<String, String> EXCUSED = Map.ofEntries(Map.entry(
-					"debian-13-full-3-defaults.json switchover, run 3: the median of 8.29 s is more than 2.0 s from 6.1 s expected",
-					"All three runs are within the forecast, on two fully loaded cores."),
+			"debian-13-full-3-defaults.json switchover, run 3: the median of 8.29 s is more than 2.0 s from 6.1 s expected",
+			"All three runs are within the forecast, on two fully loaded cores."),
 			Map.entry(
 					"debian-13-full-4w-preset-payments.json postgres_crash, run 2: the median of 9.62 s is more than 2.0 s from 7.1 s expected",
 					"All three runs are within the forecast, on two fully loaded cores."),

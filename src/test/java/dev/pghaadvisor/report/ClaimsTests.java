@@ -246,7 +246,9 @@ class ClaimsTests {
 			.doesNotContain(Messages.text("contrast.reads.continue"));
 		assertThat(SEEDED).filteredOn((one) -> one.assessment().reads() != ReplicaReads.CONTINUE)
 			.isNotEmpty()
-			.noneMatch((one) -> Contrasts.of(one).stream().anyMatch((row) -> row.cells().get(0).equals(Messages.text("contrast.reads.continue"))));
+			.noneMatch((one) -> Contrasts.of(one)
+				.stream()
+				.anyMatch((row) -> row.cells().get(0).equals(Messages.text("contrast.reads.continue"))));
 	}
 
 	private static ReportView view(String query, Map<String, ?> inventory) {

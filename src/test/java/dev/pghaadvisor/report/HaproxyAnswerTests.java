@@ -41,7 +41,8 @@ class HaproxyAnswerTests {
 		assertThat(ALL).isNotEmpty().allSatisfy((one) -> {
 			HaproxyAnswer answer = WRITER.sections(one.withoutAlternatives()).decision().haproxy();
 			Design design = one.plan().shape().design();
-			assertThat(answer.title().english()).matches((design == Design.FULL) ? "(You need|We recommend) HAProxy" : "You don't need HAProxy");
+			assertThat(answer.title().english())
+				.matches((design == Design.FULL) ? "(You need|We recommend) HAProxy" : "You don't need HAProxy");
 			assertThat(answer.flips()).hasSizeLessThanOrEqualTo(3)
 				.allSatisfy((flip) -> assertThat(ADVISOR.evaluate(flip.answers(), Map.of()).advice().design())
 					.isEqualTo(design.other()));
@@ -62,17 +63,23 @@ class HaproxyAnswerTests {
 	void aNeedIsToldFromAJudgement() {
 		HaproxyAnswer reads = view(Map.of("read-scaling", "now"), Map.of()).decision().haproxy();
 		assertThat(reads.title() + " " + reads.effect()).startsWith("You need").doesNotContain("judgement");
-		for (String answer : List.of("criticality=business", "criticality=mission-critical", "workload=large", "failover-errors=not-tolerated")) {
+		for (String answer : List.of("criticality=business", "criticality=mission-critical", "workload=large",
+				"failover-errors=not-tolerated")) {
 			ReportView view = view(Recommendations.answers("derive=all&" + answer), Map.of());
 			HaproxyAnswer haproxy = view.decision().haproxy();
-			assertThat(haproxy.title() + " " + view.brief().why() + haproxy.effect()).startsWith("We recommend").contains("judgement", "keepalives").doesNotContain("read");
+			assertThat(haproxy.title() + " " + view.brief().why() + haproxy.effect()).startsWith("We recommend")
+				.contains("judgement", "keepalives")
+				.doesNotContain("read");
 		}
 	}
 
 	@Test
 	void aWayToSkipHaproxyChangesOneAnswerThatTheUserLeftOpen() {
-		Map<String, String> answers = Recommendations.answers("derive=all&criticality=mission-critical&drivers=single-host");
-		assertThat(view(answers, Map.of()).decision().haproxy().flips()).extracting((flip) -> flip.condition().english()).containsExactly("you already run a load balancer");
+		Map<String, String> answers = Recommendations
+			.answers("derive=all&criticality=mission-critical&drivers=single-host");
+		assertThat(view(answers, Map.of()).decision().haproxy().flips())
+			.extracting((flip) -> flip.condition().english())
+			.containsExactly("you already run a load balancer");
 	}
 
 	@Test
@@ -85,8 +92,7 @@ class HaproxyAnswerTests {
 
 	@Test
 	void theAnswerOnlyClaimsASpeedThatTheForecastsShow() {
-		assertThat(view(Map.of(), Map.of()).decision().haproxy().effect().english())
-			.contains("Failover isn't faster.");
+		assertThat(view(Map.of(), Map.of()).decision().haproxy().effect().english()).contains("Failover isn't faster.");
 		assertThat(
 				view(Map.of("network", "aws", "routing", "advanced"), Map.of()).decision().haproxy().effect().english())
 			.containsPattern("shortens a failover by \\d+ s");

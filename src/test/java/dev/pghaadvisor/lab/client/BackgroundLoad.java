@@ -39,7 +39,8 @@ public final class BackgroundLoad implements AutoCloseable {
 	}
 
 	/** Loads the data, then starts the clients. */
-	public static BackgroundLoad start(Servers servers, ClusterPlan plan, ClientEndpoint endpoint, String password, Size size) {
+	public static BackgroundLoad start(Servers servers, ClusterPlan plan, ClientEndpoint endpoint, String password,
+			Size size) {
 		String target = "%s dbname=%s user=%s connect_timeout=3 tcp_user_timeout=5000 keepalives_idle=2 keepalives_interval=1"
 			.formatted(endpoint.libpq(), plan.inventory().database(), plan.inventory().applicationUser());
 		servers.as("pgbench -q -i -I dtGvp -s %d '%s'".formatted(size.scale(), target))
@@ -64,7 +65,8 @@ public final class BackgroundLoad implements AutoCloseable {
 
 		/** Describes the load for a recording. */
 		public String words() {
-			return "pgbench at scale %d (%d MB), %d clients, limited to %d transactions a second".formatted(this.scale, 15 * this.scale, this.clients, this.rate);
+			return "pgbench at scale %d (%d MB), %d clients, limited to %d transactions a second".formatted(this.scale,
+					15 * this.scale, this.clients, this.rate);
 		}
 
 	}

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A standalone program that simulates a cluster's applications. One client writes through
- * a pool, one connects for each transaction, and one reads. The pool makes 20
- * sequential attempts per second, and the others 4. The clients don't retry or check error codes. All
- * clients use the timeouts that the bundle's report recommends. The program prints one
- * line for each {@link Attempt}, and another whenever the process itself stalls.
+ * a pool, one connects for each transaction, and one reads. The pool makes 20 sequential
+ * attempts per second, and the others 4. The clients don't retry or check error codes.
+ * All clients use the timeouts that the bundle's report recommends. The program prints
+ * one line for each {@link Attempt}, and another whenever the process itself stalls.
  */
 final class Traffic {
 
@@ -130,7 +130,8 @@ final class Traffic {
 			while (true) {
 				number++;
 				attempt(client, number, work);
-				next = Math.max(System.nanoTime(), next + (client.equals("pool") ? PACE_MILLIS : LOGIN_PACE_MILLIS) * 1_000_000);
+				next = Math.max(System.nanoTime(),
+						next + (client.equals("pool") ? PACE_MILLIS : LOGIN_PACE_MILLIS) * 1_000_000);
 				sleepUntil(next);
 			}
 		});

@@ -59,6 +59,9 @@ class DesignsIT {
 	/** Planned moves of the VIP, which must not strand a client with default settings. */
 	private static final List<String> PLANNED = List.of("keepalived_restarts", "vip_host_stops");
 
+	/** Dedicated hosts mainly change whose death takes the VIP along. */
+	private static final List<Scenario> WITH_OWN_HOSTS = List.of(Scenario.LEADER_POWEROFF, Scenario.LB_POWEROFF);
+
 	@Autowired
 	private MockMvcTester application;
 
@@ -117,6 +120,7 @@ class DesignsIT {
 		List<Drill> drills = new ArrayList<>(Stream
 			.of(Scenario.LEADER_POWEROFF, Scenario.LEADER_PEERCUT, Scenario.POSTGRES_CRASH, Scenario.SWITCHOVER,
 					full ? Scenario.LB_POWEROFF : Scenario.REPLICA_POWEROFF, Scenario.LEADER_FREEZE)
+			.filter((scenario) -> plan.shape().entryOnDatabaseHosts() || WITH_OWN_HOSTS.contains(scenario))
 			.map((scenario) -> Drill.of(scenario).times(RUNS).withWaitingClient(false))
 			.toList());
 		if (full && plan.shape().entryOnDatabaseHosts()) {

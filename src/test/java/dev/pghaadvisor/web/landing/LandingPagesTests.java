@@ -34,8 +34,8 @@ class LandingPagesTests {
 	void opensWithTheQuestionAndTheReplay() {
 		assertThat(this.mvc.get().uri("/")).bodyText()
 			.containsSubsequence("<h1>Does your Patroni cluster need HAProxy?", "Start with the questions",
-					"class=\"replay\"", "Keepalived alone", "with the VIP on the leader", "still waiting", "still waiting",
-					"schematic");
+					"class=\"replay\"", "Keepalived alone", "with the VIP on the leader", "still waiting",
+					"still waiting", "schematic");
 		assertThat(this.mvc.get().uri("/evidence")).bodyText()
 			.contains("id=\"designs\"", "Debian 13</span> <b class=\"proven\">proven</b>")
 			.containsPattern("Ubuntu[^<]*</span> <b>not tried");
@@ -46,7 +46,8 @@ class LandingPagesTests {
 			"failure=power-loss&setup=own-hosts, default settings hangs, No client is left hanging",
 			"failure=typo&setup=simple, default settings hangs, default settings hangs" })
 	void theReplayShowsTheChosenFailureWithBothConclusions(String query, String simple, String full) {
-		assertThat(this.mvc.get().uri("/?" + query)).bodyText().containsSubsequence("Keepalived alone:", simple, "HAProxy:", full);
+		assertThat(this.mvc.get().uri("/?" + query)).bodyText()
+			.containsSubsequence("Keepalived alone:", simple, "HAProxy:", full);
 	}
 
 	@Test
@@ -57,7 +58,8 @@ class LandingPagesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "SIMPLE, internal drivers balancer, need HAProxy", "FULL, business reads subnets, (You need|We recommend) HAProxy" })
+	@CsvSource({ "SIMPLE, internal drivers balancer, need HAProxy",
+			"FULL, business reads subnets, (You need|We recommend) HAProxy" })
 	void eachClaimLeadsToItsAnswer(Design design, String ids, String answer) {
 		List<Claim> claims = Claim.leadingTo(design, RuleBook.bundled());
 		assertThat(claims).extracting(Claim::id).containsExactly(ids.split(" "));

@@ -16,7 +16,7 @@ import dev.pghaadvisor.text.Message;
  */
 public record ClientSettings(List<Message> notes, List<Driver> drivers) {
 
-	/** The templates in {@code src/main/jte/clients}. */
+	/** Each has a template {@code bundle/client_ID.jte}. */
 	private static final List<String> DRIVERS = List.of("libpq", "hikari", "jdbc", "node", "pgx", "asyncpg", "npgsql");
 
 	public ClientSettings {
@@ -41,7 +41,7 @@ public record ClientSettings(List<Message> notes, List<Driver> drivers) {
 		return new ClientSettings(notes,
 				DRIVERS.stream()
 					.map((id) -> new Driver(id, Message.of("connect." + id),
-							Templates.render("clients/" + id, Map.of("entry", entry)).strip(),
+							Templates.render("bundle/client_" + id, Map.of("entry", entry)).strip(),
 							Message.of("connect." + id + ".note")))
 					.toList());
 	}

@@ -55,10 +55,10 @@ class SmallZipTests {
 			+ "http-request deny).*");
 
 	@Test
-	void theSimpleDesignHasFortyFiles() {
+	void theSimpleDesignHasFewFiles() {
 		Bundle bundle = WRITER.bundle(small(consult("criticality", "lab")));
 		assertThat(bundle.name()).isEqualTo("main-simple-configs");
-		assertThat(bundle.files().keySet()).hasSizeLessThanOrEqualTo(40)
+		assertThat(bundle.files().keySet()).hasSizeLessThanOrEqualTo(44)
 			.contains("README.md", "prepare.sh", "report.html", "hosts/pg3/etc/patroni/config.yml");
 		assertThat(bundle.file("hosts/pg1/etc/patroni/config.yml")
 			.text()

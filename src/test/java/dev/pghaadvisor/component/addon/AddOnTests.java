@@ -62,9 +62,9 @@ class AddOnTests {
 
 	@Test
 	void disablesPreparedStatementsOnlyForAnOldPooler() {
-		assertThat(file(Persona.WIKI.plan(), "INSTALL.md")).doesNotContain("prepareThreshold");
-		assertThat(file(Persona.WIKI.plan(Map.of("platform", "debian-12"), Map.of()), "INSTALL.md"))
-			.contains("&prepareThreshold=0");
+		assertThat(file(Persona.WIKI.plan(), "CONNECT.md")).doesNotContain("prepareThreshold");
+		assertThat(file(Persona.WIKI.plan(Map.of("platform", "debian-12"), Map.of()), "CONNECT.md"))
+			.contains("&prepareThreshold=0", "statement_cache_size=0", "default_query_exec_mode=exec");
 	}
 
 	@Test

@@ -133,7 +133,10 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 		}
 		for (Preset preset : BOOK.presets()) {
 			if (name.endsWith(PRESET + preset.id())) {
-				return new RecordedCluster(name, preset.answers(), "", "true");
+				Map<String, String> options = new HashMap<>(preset.answers());
+				// Containers can't load the softdog module.
+				options.replace("watchdog", "none");
+				return new RecordedCluster(name, options, "", "true");
 			}
 		}
 		for (Persona persona : SHAPES) {

@@ -110,6 +110,7 @@ place /etc/keepalived/check.sh root root 755 '/bin/sh -n' ''
 place /usr/local/sbin/pg-ha-keep-vip root root 755 '/bin/sh -n' ''
 place /etc/keepalived/keepalived.conf root root 644 '/usr/sbin/keepalived -t -f' 'reload:keepalived.service'
 place /etc/systemd/system/keepalived.service.d/pg-ha.conf root root 644 '' 'daemon-reload'
+place /etc/systemd/system/keepalived.service.d/pg-ha-order.conf root root 644 '' 'daemon-reload'
 [ "$*" != files ] || exit 0
 
 serve() {

@@ -124,6 +124,7 @@ if [ ! -d "$claim" ]; then
 		/usr/local/sbin/pg-ha-keep-vip \
 		/etc/keepalived/keepalived.conf \
 		/etc/systemd/system/keepalived.service.d/pg-ha.conf \
+		/etc/systemd/system/keepalived.service.d/pg-ha-order.conf \
 		; do
 		[ ! -e "$file" ] || shipped "$file" || complain "$file belongs to another installation: move it elsewhere, or use another host"
 	done

@@ -1,4 +1,4 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 @if(cluster.plan().inventory().isExample())
-**These addresses are examples.** To get files with your own, select **Enter your hosts** in the advisor.
+**These addresses are examples.** To get files with your own, enter them under **Get the files** in the advisor.
 @endif

@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Exhaustive
 class FormFuzzTests {
 
-	private static final List<String> PAGES = List.of("/", "/advisor", "/advisor", "/advice", "/advice", "/compare",
+	private static final List<String> PAGES = List.of("/", "/advisor", "/advisor", "/advice", "/advice/hosts", "/compare",
 			"/advice/files/", "/advice/raw/", "/advice/bundle.zip", "/language/de", "/r/", "/rules/", "/reports");
 
 	private static final List<String> PARAMETERS = List.of("criticality", "rto", "hosts", "network", "step", "a", "b",

@@ -47,7 +47,7 @@ class FullStoreTests {
 			.bodyText()
 			.contains("This report can’t be stored", "name=\"cluster\" value=\"orders\"",
 					"name=\"purpose\" value=\"billing\"", "value=\"example\" checked=\"checked\"",
-					"<details class=\"more make\" open=\"open\">")
+					"id=\"sharing\" open")
 			.doesNotContain("is invalid", "are invalid");
 		assertThat(form("de")).hasStatus(507)
 			.bodyText()

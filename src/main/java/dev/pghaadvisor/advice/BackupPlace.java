@@ -33,13 +33,15 @@ final class BackupPlace {
 		}
 		Shape shape = layout.shape();
 		boolean derived = answers.answer(QUESTION).source() == AnswerSource.DERIVED;
+		boolean hasVoter = shape.etcdOnDatabaseHosts() && !shape.nodes().onlyEtcd().isEmpty();
 		boolean named = WitnessBackups.named(intent.fields()).filter(shape.nodes().onlyEtcd()::contains).isPresent();
 		if (!answers.is(QUESTION, WITNESS)) {
-			return (named && (derived || answers.is(QUESTION, HOST))) ? Map.of(QUESTION, WITNESS) : Map.of();
+			boolean spare = derived && intent.isOpen() && answers.is(QUESTION, HOST) && hasVoter
+					&& answers.is("sites", "one", "three") && !WitnessBackups.hasAddress(intent.fields());
+			return (spare || named && (derived || answers.is(QUESTION, HOST))) ? Map.of(QUESTION, WITNESS) : Map.of();
 		}
 		// A suggestion never replaces a backup host that the request names.
-		boolean elsewhere = derived && !named
-				&& (WitnessBackups.hasAddress(intent.fields()) || !shape.nodes().hasWitness());
+		boolean elsewhere = derived && !named && (WitnessBackups.hasAddress(intent.fields()) || !hasVoter);
 		return (elsewhere || !shape.backupsOnWitness()) ? Map.of(QUESTION, HOST) : Map.of();
 	}
 

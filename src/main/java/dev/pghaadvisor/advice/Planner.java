@@ -11,7 +11,9 @@ import java.util.Optional;
 import dev.pghaadvisor.advice.earlier.Upgrades;
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.layout.Layout;
+import dev.pghaadvisor.advice.layout.LayoutNotices;
 import dev.pghaadvisor.advice.layout.Layouts;
+import dev.pghaadvisor.advice.layout.Search;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.BrokenInvariantException;
@@ -20,6 +22,7 @@ import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.AnswerSource;
@@ -41,22 +44,40 @@ record Planner(Intent intent, Layout layout) {
 
 	/** Returns empty if the request has no layout. */
 	static Optional<Planner> of(RuleBook book, Intent intent) {
-		return Layouts.choose(book, intent.answers(), intent.layout()).flatMap((layout) -> {
-			// These answers depend on the layout's hosts, so they can't be replaced
-			// earlier.
-			Answers answers = layout.advice().answers();
-			Map<String, String> change = new HashMap<>(BackupPlace.change(intent, layout));
-			if (intent.kept().contains(Intent.Kept.PLAIN_QUORUM) && answers.is("replication", "strict")
-					&& answers.answer("replication").source() == AnswerSource.DERIVED) {
-				change.put("replication", "quorum");
-			}
-			return change.isEmpty() ? Optional.of(layout)
-					: Layouts.choose(book, answers.adjusted(change), intent.layout());
-		}).map((layout) -> new Planner(intent, layout));
+		return choose(book, intent, new Search()).map((layout) -> new Planner(intent, layout));
 	}
 
-	Trial trial() {
-		return Trial.of(this.layout.advice(), shape(), inventory());
+	/** Judges the request's cluster without planning it. */
+	static Optional<Trial> trial(RuleBook book, Intent intent) {
+		Search search = new Search();
+		return choose(book, intent, search).flatMap(search::trial);
+	}
+
+	/**
+	 * Tries the other open settings, each with its best layout, while a requirement is
+	 * unmet.
+	 */
+	private static Optional<Layout> choose(RuleBook book, Intent intent, Search search) {
+		Layouts layouts = new Layouts(book, intent.layout(), search);
+		Answers answers = OpenAnswers.preferred(intent);
+		return fitted(layouts, intent, answers).map((usual) -> {
+			Layout best = search.best(usual,
+					OpenAnswers.alternatives(intent, usual)
+						.flatMap((change) -> fitted(layouts, intent, answers.adjusted(change)).stream())
+						.iterator());
+			return (best == usual) ? usual : best.noting(
+					LayoutNotices.otherSettings(search.trial(usual).orElseThrow(), search.trial(best).orElseThrow()));
+		});
+	}
+
+	/** Some answers depend on the layout's hosts, so they can't be replaced earlier. */
+	private static Optional<Layout> fitted(Layouts layouts, Intent intent, Answers answers) {
+		return layouts.choose(answers).flatMap((layout) -> {
+			Map<String, String> change = new HashMap<>(BackupPlace.change(intent, layout));
+			change.putAll(OpenAnswers.fitting(intent, layout));
+			change.putAll(Upgrades.suggestions(intent, layout.advice().answers()));
+			return change.isEmpty() ? Optional.of(layout) : layouts.choose(layout.advice().answers().adjusted(change));
+		});
 	}
 
 	ClusterPlan plan() {
@@ -111,8 +132,11 @@ record Planner(Intent intent, Layout layout) {
 		if (before != null) {
 			remember(before, fields);
 		}
-		return Inventory.parse(shape(), this.intent.suggestsHardware()
+		Inventory inventory = Inventory.parse(shape(), this.intent.suggestsHardware()
 				? Components.hardware(this.layout.advice(), StatedSize.in(fields)).into(fields) : fields);
+		return (this.intent.isOpen()
+				&& Objects.toString(fields.get(InventoryFields.PROBE_INTERVAL_SECONDS.id()), "").isBlank())
+						? Probes.suggest(shape(), inventory) : inventory;
 	}
 
 	/**

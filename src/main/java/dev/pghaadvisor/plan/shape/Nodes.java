@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -61,6 +62,13 @@ public record Nodes(List<Set<Role>> roles) {
 		return new Nodes(this.roles.stream()
 			.map((host) -> host.stream().filter((role) -> role != Role.HAPROXY).collect(Collectors.toSet()))
 			.filter((host) -> !host.isEmpty())
+			.toList());
+	}
+
+	/** Adds hosts for HAProxy. Without any, it runs on the database hosts. */
+	public Nodes withProxies(int dedicated) {
+		return (dedicated > 0) ? plus(dedicated, Role.HAPROXY) : new Nodes(this.roles.stream()
+			.map((host) -> host.contains(Role.POSTGRESQL) ? EnumSet.of(Role.HAPROXY, host.toArray(Role[]::new)) : host)
 			.toList());
 	}
 
@@ -234,9 +242,8 @@ public record Nodes(List<Set<Role>> roles) {
 
 	/** Returns whether the cluster survives the loss of any two database hosts. */
 	public boolean survivesTwo() {
-		List<Integer> databases = positions(Role.POSTGRESQL).boxed().toList();
-		return databases.size() > 1 && databases.stream()
-			.allMatch((one) -> databases.stream().allMatch((other) -> one >= other || survives(Set.of(one, other))));
+		int lostVotes = Math.min(2, etcdMembers() - dedicated(Role.ETCD));
+		return databases() > 2 && (etcdMembers() == 0 || etcdMembers() - lostVotes >= quorum());
 	}
 
 	/**

@@ -273,3 +273,12 @@
 - rule: one-server-has-the-only-copy
   fires: { hosts: one }
   does-not-fire: { hosts: three }
+- rule: confirmed-commits-cross-sites
+  fires: { sites: three, replication: strict }
+  does-not-fire: { sites: three }
+- rule: one-replica-beside-your-etcd
+  fires: { hosts: two, etcd: existing }
+  does-not-fire: { hosts: two }
+- rule: each-region-has-zones
+  fires: { network: aws, sites: distant }
+  does-not-fire: { sites: distant }

@@ -42,6 +42,11 @@
   then: { warn: { message: "Every commit waits for another site.", change: "Expect every write transaction to take one round trip longer. The round trip should be under 10 ms.", harm: note } }
   because: A standby at another site confirms each commit. As a result, you can lose a site without losing data.
   sources: [patroni-replication, patroni-multi-dc]
+- id: confirmed-commits-cross-sites
+  when: { failover: [automatic], sites: [two-and-witness, three], rpo: [minutes, seconds], replication: [sync, quorum, strict] }
+  then: { warn: { message: "Every commit waits for another site.", change: "If that round trip is too slow, choose asynchronous replication.", harm: note } }
+  because: A standby at another site confirms each commit.
+  sources: [patroni-replication, patroni-multi-dc]
 - id: managed-service-first
   when: { network: [aws, azure, gcp], team: [none] }
   then: { suggest: { message: "No one is on call, so consider your cloud's managed PostgreSQL first.", change: "Amazon RDS, Azure Database for PostgreSQL and Cloud SQL include failover, backups and updates. If you need superuser access, make someone responsible for this cluster." } }
@@ -67,6 +72,11 @@
   then: { warn: { message: "You only have one replica, so losing a database host leaves one copy of the data.", change: "Replace a failed host immediately, or make the witness a third database host.", harm: serious, fix: { hosts: three } } }
   because: The witness runs no database. Until the failed host is back and fully in sync, another failure will cause an outage. If the last host's disk fails, only a backup can bring the data back.
   sources: [etcd-faq, judgement]
+- id: one-replica-beside-your-etcd
+  when: { failover: [automatic], hosts: [two], etcd: [existing] }
+  then: { warn: { message: "You only have one replica, so losing a database host leaves one copy of the data.", change: "Replace a failed host immediately, or add a third one.", harm: serious } }
+  because: Your etcd only votes.
+  sources: [judgement]
 - id: etcd-beside-heavy-writes
   when: { design: [simple], hosts: [two-and-witness, three, five], write-load: [heavy] }
   then: { warn: { message: "etcd shares its disks with a write-heavy database.", change: "Give etcd its own disk on each host (mounted at /var/lib/etcd), or move etcd to three small hosts.", fix: { hosts: eight-or-more } } }
@@ -90,7 +100,7 @@
 - id: traffic-control-by-hand
   when: { failover: [automatic], routing: [advanced] }
   then: { warn: { message: "Not included: connection limits and other traffic control.", change: "Add limits per client address to haproxy.cfg and limits per role in PostgreSQL. The read port is already configured." } }
-  because: HAProxy has one port for writes and one for reads. To split reads and writes within one connection, you need an SQL proxy. Pgpool-II and PgCat do that.
+  because: HAProxy has one port for writes and one for reads. To split reads and writes within one connection, you need an SQL proxy.
   sources: [haproxy]
 - id: second-site-by-hand
   when: { sites: [two], hosts: [two-and-witness, three, five, eight-or-more] }
@@ -126,7 +136,7 @@
 - id: two-sites-fail-over-by-decision
   only-with-playbooks: true
   when: { design: [simple, full], sites: [two], hosts: [two-and-witness, three, five, eight-or-more] }
-  then: { suggest: { message: "Two sites can't fail over to each other automatically.", change: "The files include a standby cluster for the second site. Switch to it with promote.yml, as described in STANDBY.md. For automatic failover, put an etcd witness at a third site." } }
+  then: { suggest: { message: "Two sites can't fail over to each other automatically.", change: "The files include a standby cluster for the second site. Switch to it with promote.yml, as described in STANDBY.md. For automatic failover, put an etcd witness at a third site.", fix: { sites: two-and-witness } } }
   because: With one etcd for both sites, one site would have the majority. If that site stops responding, the other site can't tell a site failure from a broken link.
   sources: [patroni-multi-dc, etcd-faq]
 - id: sites-share-their-layer-2
@@ -487,6 +497,11 @@
 - id: one-zone-is-one-failure
   when: { failover: [automatic], network: [aws, azure, gcp], sites: [one] }
   then: { suggest: { message: "Put each database host in its own zone.", change: "Then answer “Three” for the number of sites.", fix: { sites: three } } }
+  because: If all hosts are in one zone, a zone outage takes them all down.
+  sources: [judgement]
+- id: each-region-has-zones
+  when: { failover: [automatic], network: [aws, azure, gcp], sites: [distant] }
+  then: { suggest: { message: "Put each database host in its own zone.", change: "The files don't assign zones within a region, so choose them when you order the hosts." } }
   because: If all hosts are in one zone, a zone outage takes them all down.
   sources: [judgement]
 - id: important-clusters-need-people

@@ -132,7 +132,8 @@ final class PlanWarnings {
 				plan.inventory().isExample() && plan.advice().answers().is("hosts", "three");
 			case "standby-server-can-lack-commits" -> plan.hasStandbyServer();
 			case "synchronous-commits-wait", "quorum-commits-wait", "sync-continues-alone",
-					"commits-wait-without-a-standby", "commits-wait-without-a-replica" ->
+					"confirmed-commits-cross-sites", "commits-wait-without-a-standby",
+					"commits-wait-without-a-replica" ->
 				plan.unsafeSettings().isEmpty();
 			default -> true;
 		};

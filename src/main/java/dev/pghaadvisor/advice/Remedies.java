@@ -76,12 +76,10 @@ final class Remedies {
 		}
 		layouts.add(Map.of());
 		Predicate<Trial> meets = (trial) -> trial.meets(question) && this.tradeOffs.compare(trial) < 0;
-		for (Predicate<Trial> good : List.of(
-				meets.and((trial) -> this.missed.containsAll(trial.missed())).and(Trial::isSound),
-				meets.and(Trial::isSound))) {
-			if (!own && trial(Map.of(), Map.of()).filter(good).isEmpty()
+		for (Predicate<Trial> good : List.of(meets.and((trial) -> this.missed.containsAll(trial.missed())), meets)) {
+			if (!own && this.plan.shape().design() == Design.SIMPLE && trial(Map.of(), Map.of()).filter(good).isEmpty()
 					&& trial(Map.of(), Map.of(Built.DESIGN, Design.FULL.id())).filter(good)
-						.filter((trial) -> trial.nodes().hosts() <= this.plan.hosts().size())
+						.filter((trial) -> trial.nodes().hosts() <= this.plan.hosts().size() && trial.isSound())
 						.isPresent()) {
 				return Optional.of(new Remedy(Message.of("remedy.full-design"), Map.of(), List.of()));
 			}
@@ -163,7 +161,7 @@ final class Remedies {
 				change.put(lever.getKey(), options.next());
 			}
 		}
-		return Optional.of(change);
+		return trial(change, layout).filter(Trial::isSound).map((sound) -> change);
 	}
 
 	private Optional<Trial> trial(Map<String, String> change, Map<String, String> layout) {

@@ -142,6 +142,9 @@ record TradeOffs(RuleBook book, Evaluation now, Assessment cluster, Trials trial
 		if (after.synchronous().on() && !plan().synchronous().on()) {
 			costs.add(Message.of("trade.commits-wait"));
 		}
+		if (plan().shape().addOns().backedUp() && !after.shape().addOns().backedUp()) {
+			costs.add(Message.of("verdict.backups.lacking"));
+		}
 		costs.addAll(figures(then.trial().assessment()));
 		// One server has every risk of a cluster, only without these warnings.
 		if (plan().shape().single()) {

@@ -156,9 +156,11 @@ public final class Requirements {
 
 	private void hostFailures() {
 		String question = HostFailures.CHOICE.id();
-		if (this.answers.is("rto", "hour") && this.answers.is(question, "one")
-				&& this.cluster.outage().lost().unbounded()) {
-			// That limit doesn't ask for automatic failover.
+		// An hour doesn't ask for automatic failover. A site that stops in strict mode
+		// only misses the outage limit, or it would rank below one server.
+		boolean byOutage = this.answers.is("rto", "hour")
+				|| !this.shape.single() && OtherSite.of(this.plan).isPresent();
+		if (byOutage && this.answers.is(question, "one") && this.cluster.outage().lost().unbounded()) {
 			return;
 		}
 		Survival survival = this.cluster.survival();
@@ -226,7 +228,7 @@ public final class Requirements {
 	private void routing() {
 		if (this.answers.is("routing", "advanced")) {
 			boolean proxy = this.shape.design() == Design.FULL;
-			add("routing", proxy ? Status.MET : Status.MISSED, proxy ? "haproxy" : "no-proxy");
+			add("routing", proxy ? Status.MET : Status.MISSED, proxy ? "by-port" : "no-proxy");
 		}
 		if (this.answers.is("routing", "pooling") || this.answers.is("pooler", "transaction", "session")) {
 			boolean pooled = this.shape.addOns().pooled();
@@ -262,6 +264,9 @@ public final class Requirements {
 		}
 		if (this.answers.is("replication", "sync", "quorum", "strict") && this.shape.single()) {
 			add("replication", Status.MISSED, "no-replica");
+		}
+		else if (this.answers.is("rpo", "zero") && this.answers.is("without-standby", "stop") && this.shape.single()) {
+			add("without-standby", Status.MISSED, "no-replica");
 		}
 		else if (this.answers.is("replication", "quorum", "strict") && !this.plan.synchronous().quorum()) {
 			add("replication", Status.NOT_COVERED, "old-patroni");

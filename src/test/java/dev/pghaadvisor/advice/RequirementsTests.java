@@ -108,7 +108,7 @@ class RequirementsTests {
 		assertThat(wizard("hosts=two", hosts("")).summary().title()).startsWith("One server");
 		Recommendation advice = wizard("sites=distant", hosts("", "", ""));
 		assertThat(advice.explanation().remedy(verdict(advice, "sites")).orElseThrow().inYaml())
-			.contains("standbyHosts");
+			.contains("enter the standby hosts");
 		assertThat(verdict(ADVISOR.withExampleAddresses(advice), "sites").missed()).isTrue();
 	}
 

@@ -77,7 +77,8 @@ class ComparePageTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "derive=all", "derive=all&sites=two", "derive=all&hosts=two", "derive=all&sites=three" })
+	@ValueSource(strings = { "derive=all", "derive=all&sites=two", "derive=all&backups=s3&hosts=two",
+			"derive=all&sites=three" })
 	void everyResultHasAValueOnBothSides(String other) throws IOException {
 		String page = this.mvc.get()
 			.uri("/compare?a={a}&b={b}", "hosts=one", other)

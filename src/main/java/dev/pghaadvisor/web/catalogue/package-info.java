@@ -1,5 +1,6 @@
 /** Lists the rules and measurements that the advice is based on. */
-@ApplicationModule(allowedDependencies = { "questionnaire", "rules", "forecast", "advice", "report", "web.input" })
+@ApplicationModule(
+		allowedDependencies = { "text", "questionnaire", "rules", "forecast", "advice", "report", "web.input" })
 @NullMarked
 package dev.pghaadvisor.web.catalogue;
 

@@ -1,6 +1,6 @@
 /** The page that changes a running cluster. */
-@ApplicationModule(allowedDependencies = { "text", "yaml", "questionnaire", "rules", "plan", "bundle", "advice",
-		"request", "report", "store", "web.server", "web.input", "web.reports" })
+@ApplicationModule(allowedDependencies = { "web.files", "text", "yaml", "questionnaire", "rules", "plan", "bundle",
+		"advice", "request", "report", "store", "web.server", "web.input", "web.reports" })
 @NullMarked
 package dev.pghaadvisor.web.change;
 

@@ -1,7 +1,7 @@
 /**
  * Shows generated files with their explanations, both in previews and in stored reports.
  */
-@ApplicationModule(allowedDependencies = { "review", "questionnaire", "plan", "advice", "bundle", "report",
+@ApplicationModule(allowedDependencies = { "component", "review", "questionnaire", "plan", "advice", "bundle", "report",
 		"web.server", "web.input" })
 @NullMarked
 package dev.pghaadvisor.web.files;

@@ -1,6 +1,6 @@
 /** Reads input from links and forms and echoes it safely. */
-@ApplicationModule(allowedDependencies = { "text", "yaml", "rules", "yaml", "questionnaire", "plan", "request",
-		"report", "rules", "web.hosts" })
+@ApplicationModule(allowedDependencies = { "forecast", "advice", "text", "yaml", "rules", "yaml", "questionnaire",
+		"plan", "request", "report", "rules", "web.hosts" })
 @NullMarked
 package dev.pghaadvisor.web.input;
 

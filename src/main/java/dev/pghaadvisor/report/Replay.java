@@ -115,9 +115,14 @@ public record Replay(int seconds, LocalDate recorded, List<Side> sides, @Nullabl
 			.max()
 			.orElseThrow();
 		// A switchover starts with a checkpoint, so its outage begins later.
-		double lastChange = Stream.of(RecordedSetup.SIMPLE, full).map((setup) -> median(failure, setup))
-			.flatMap((take) -> take.moments().stream().filter((moment) -> take.repaired() == 0 || moment.at() < take.repaired()))
-			.mapToDouble(DesignRecording.Moment::at).max().orElse(0);
+		double lastChange = Stream.of(RecordedSetup.SIMPLE, full)
+			.map((setup) -> median(failure, setup))
+			.flatMap((take) -> take.moments()
+				.stream()
+				.filter((moment) -> take.repaired() == 0 || moment.at() < take.repaired()))
+			.mapToDouble(DesignRecording.Moment::at)
+			.max()
+			.orElse(0);
 		int seconds = FailureChart.axis(Math.max(longest, lastChange) + EPILOGUE);
 		return new Replay(seconds, full.recording().recorded(),
 				List.of(side(failure, RecordedSetup.SIMPLE, seconds), side(failure, full, seconds)), failure);

@@ -25,8 +25,12 @@ record Sample(String name, Persona persona, Map<String, String> changes, Map<Str
 	static final Sample STANDBY = new Sample("standby", Persona.MONITORING,
 			Map.of("sites", "two", "rpo", "seconds", "backups", "host"));
 
-	/** Also has more roles, huge pages, a watchdog and a change of design, which each add tasks. */
-	static final Sample EXISTING_ETCD = new Sample("existing-etcd", Persona.BRANCH_OFFICE, Map.of("etcd", "existing", "watchdog", "softdog"),
+	/**
+	 * Also has more roles, huge pages, a watchdog and a change of design, which each add
+	 * tasks.
+	 */
+	static final Sample EXISTING_ETCD = new Sample("existing-etcd", Persona.BRANCH_OFFICE,
+			Map.of("etcd", "existing", "watchdog", "softdog"),
 			Map.of("etcdEndpoints", List.of("https://etcd1.example.org:2379"), "size", "full-2db_haproxy",
 					"formerDesign", "simple", "databaseRoles", List.of("feed app"), "databaseMemoryGb", 64));
 

@@ -68,7 +68,7 @@ class HaproxyAnswerTests {
 			ReportView view = view(Recommendations.answers("derive=all&" + answer), Map.of());
 			HaproxyAnswer haproxy = view.decision().haproxy();
 			assertThat(haproxy.title() + " " + view.brief().why() + haproxy.effect()).startsWith("We recommend")
-				.contains("judgement", "keepalives")
+				.contains("judgement", "connection settings")
 				.doesNotContain("read");
 		}
 	}

@@ -16,7 +16,7 @@ import dev.pghaadvisor.rules.RuleBook;
 final class Standing {
 
 	/** A requirement is only given up for an earlier one. The others come last. */
-	private static final List<String> FIRST = List.of("rpo", "host-failures", "sites", "rto");
+	private static final List<String> FIRST = List.of("sites", "rpo", "host-failures", "rto");
 
 	private Standing() {
 	}

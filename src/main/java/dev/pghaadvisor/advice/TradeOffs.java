@@ -83,12 +83,16 @@ record TradeOffs(RuleBook book, Evaluation now, Assessment cluster, Trials trial
 						&& compare(trial) <= 0)
 				.filter((trial) -> (trial.nodes().hosts() < nodes.hosts()
 						|| trial.nodes().databases() < nodes.databases()) && trial.isSound())
-				.map((trial) -> new Remedy(
-						Message.of(OtherSite.of(plan()).isPresent() ? "smaller.site" : "smaller", trial.nodes().hosts(),
-								trial.nodes().databases()),
-						change, Stream.concat(shared(trial.nodes()), of(trial).stream()).toList()))
+				.map((trial) -> new Remedy(words(trial.nodes()), change,
+						Stream.concat(shared(trial.nodes()), of(trial).stream()).toList()))
 				.stream())
 			.findFirst();
+	}
+
+	private Message words(Nodes smaller) {
+		return Message.of(OtherSite.of(plan()).isPresent() ? "smaller.site" : "smaller", smaller.hosts())
+			.then(Message.of("smaller.databases", smaller.databases()))
+			.then(Message.of("smaller.verdicts"));
 	}
 
 	/** The limit would otherwise have to hold the second site too. */

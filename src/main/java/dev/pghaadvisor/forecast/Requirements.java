@@ -156,10 +156,11 @@ public final class Requirements {
 
 	private void hostFailures() {
 		String question = HostFailures.CHOICE.id();
-		// An hour doesn't ask for automatic failover. A site that stops in strict mode
-		// only misses the outage limit, or it would rank below one server.
-		boolean byOutage = this.answers.is("rto", "hour")
-				|| !this.shape.single() && OtherSite.of(this.plan).isPresent();
+		// An hour doesn't ask for automatic failover.
+		// Two sites with too few hosts for strict mode already miss the outage and
+		// the hosts. A third miss would rank them below two asynchronous servers.
+		boolean byOutage = this.answers.is("rto", "hour") || !this.shape.single() && OtherSite.of(this.plan).isPresent()
+				&& this.answers.is("second-site", "by-need") && this.answers.is("hosts", "two-and-witness", "three");
 		if (byOutage && this.answers.is(question, "one") && this.cluster.outage().lost().unbounded()) {
 			return;
 		}
@@ -245,6 +246,10 @@ public final class Requirements {
 			}
 			else if (OtherSite.of(this.plan).isPresent() && this.answers.is("drivers", "single-host")) {
 				add("drivers", Status.NOT_COVERED, "standby");
+			}
+			else if (this.shape.entry() == ClientAccess.CLOUD_LB && this.answers.is("network", "other-cloud")
+					&& this.answers.is("load-balancer", "none")) {
+				add("drivers", Status.NOT_COVERED, "no-balancer");
 			}
 		}
 		if (this.answers.is("failover-errors", "not-tolerated")) {

@@ -33,7 +33,6 @@ class RecommendedClusterTests {
 			without-standby=continue | full-3 | 4 | replication=sync
 			read-scaling=now&work=mixed | full-3 | 4 | read-age=reports
 			read-scaling=now&reporting=replica | full-3 | 4 | read-fallback=leader
-			network=other-cloud&load-balancer=none | simple-3 | 4 | replication=strict
 			""")
 	void meetsEveryNeedAndIsRebuiltFromItsRecord(String query, String size, int machines, String settings) {
 		Recommendation advice = consult(query, Map.of());
@@ -59,7 +58,8 @@ class RecommendedClusterTests {
 
 	@ParameterizedTest
 	@CsvSource({ "hosts=two&backups=own, Add a witness", "hosts=two&sites=two, Put a witness in a third site",
-			"availability=99.99, Put a DBA on call", "hosts=two&rpo=zero, Use three hosts",
+			"network=other-cloud&load-balancer=none, Get a load balancer", "availability=99.99, Put a DBA on call",
+			"hosts=two&rpo=zero, Use three hosts",
 			"read-scaling=now&read-age=minutes, Allow reports with short lock waits" })
 	void aRemedyIsOneActionThatMeetsEverything(String query, String label) {
 		ReportView.Fix fix = view(consult(query, Map.of())).decision().unmet().get(0).fix();

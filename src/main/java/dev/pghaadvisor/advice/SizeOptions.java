@@ -30,7 +30,8 @@ final class SizeOptions {
 	}
 
 	/**
-	 * @param others the settings for the other design */
+	 * @param others the settings for the other design
+	 */
 	static List<Assessment> of(Assessment cluster, Settings others) {
 		ClusterPlan plan = cluster.plan();
 		Advice advice = plan.advice();

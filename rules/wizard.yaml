@@ -10,14 +10,13 @@
   derive: { from: workload, note: from the database's size, options: { small: low } }
 - { question: work, label: Queries }
 - question: connections
-  place: hosts
   label: Connections
   derive:
     from: workload
     note: from the database's size
     options: { small: under-100 }
     cases: [{ when: { routing: [pooling] }, then: 100-500 }]
-- { question: extensions, place: hosts, label: Preloaded extensions }
+- { question: extensions, label: Preloaded extensions }
 
 - question: availability
   place: first

@@ -24,7 +24,7 @@
 @template.haproxy(view = view)
 @for(var gain : view.decision().gains())
 
-${text(gain.english())}
+${"\n" + text(gain.english()) + "\n"}
 @endfor
 @template.decision(view = view)
 

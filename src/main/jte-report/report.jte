@@ -5,7 +5,7 @@
 # ${text(view.headline())}
 @for(var gain : view.decision().gains())
 
-${text(gain.english())}
+${"\n" + text(gain.english()) + "\n"}
 @endfor
 
 @template.haproxy(view = view)

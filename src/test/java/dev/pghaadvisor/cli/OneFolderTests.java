@@ -55,7 +55,7 @@ class OneFolderTests {
 
 		edit("inventory:", "inventory:\n  postgresqlSettings: { work_mem: 9MB }");
 		assertThat(run("bundle", "-o", this.folder)).isZero();
-		assertThat(this.printed).contains("Change work_mem", "patronictl edit-config")
+		assertThat(this.printed).contains("Change work_mem", "systemctl reload patroni")
 			.doesNotContain("ansible-playbook");
 		assertThat(this.folder.resolve("site.yml")).doesNotExist();
 		assertThat(run("bundle", "-o", this.folder, "--files", "full")).isOne();

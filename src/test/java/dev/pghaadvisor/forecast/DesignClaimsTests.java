@@ -103,6 +103,13 @@ class DesignClaimsTests {
 		assertThat(median(RecordedFailure.OTHER_HOST, setup)).isGreaterThan(1);
 	}
 
+	@ParameterizedTest
+	@EnumSource(names = { "FREEZE", "CUT_OFF" })
+	void onlyWithoutHaproxyDoesALivingHostHangClients(RecordedFailure failure) {
+		assertThat(runs(failure, RecordedSetup.SIMPLE, DesignRecording.WAITING)).anyMatch(Client::stillWaiting);
+		assertThat(Replay.setups(failure)).flatMap((setup) -> runs(failure, setup, DesignRecording.WAITING)).noneMatch(Client::stillWaiting);
+	}
+
 	@Test
 	void theManualCountsTheReadOnlyErrorsOfAllRecordings() throws IOException {
 		assertThat(manual()).contains(

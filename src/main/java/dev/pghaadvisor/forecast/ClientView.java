@@ -46,7 +46,8 @@ final class ClientView {
 				full ? sees("closed") + ((shape.entryOnDatabaseHosts() || scenario == Scenario.SITE_CUT)
 						? " " + sees("proxy-too") : "") + " New connections are accepted and then closed immediately."
 						+ FEW_READ_ONLY : hostFailed(entry) + " " + sees("hang");
-			case LEADER_PEERCUT -> peercut(synchronous) + ((!full && entry == ClientAccess.KEEPALIVED) ? " " + sees("stranded") : "");
+			case LEADER_PEERCUT ->
+				peercut(synchronous) + ((!full && entry == ClientAccess.KEEPALIVED) ? " " + sees("stranded") : "");
 			case LEADER_FREEZE -> "Connections are accepted and then hang. " + (full ? sees("closed") + FEW_READ_ONLY
 					: sees((entry == ClientAccess.KEEPALIVED) ? "hang" : "frozen"));
 			case LEADER_VMPAUSE -> "Clients see the same behaviour as after a power loss. " + (full

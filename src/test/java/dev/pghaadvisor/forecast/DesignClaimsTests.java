@@ -107,7 +107,8 @@ class DesignClaimsTests {
 	@EnumSource(names = { "FREEZE", "CUT_OFF" })
 	void onlyWithoutHaproxyDoesALivingHostHangClients(RecordedFailure failure) {
 		assertThat(runs(failure, RecordedSetup.SIMPLE, DesignRecording.WAITING)).anyMatch(Client::stillWaiting);
-		assertThat(Replay.setups(failure)).flatMap((setup) -> runs(failure, setup, DesignRecording.WAITING)).noneMatch(Client::stillWaiting);
+		assertThat(Replay.setups(failure)).flatMap((setup) -> runs(failure, setup, DesignRecording.WAITING))
+			.noneMatch(Client::stillWaiting);
 	}
 
 	@Test

@@ -332,10 +332,11 @@ def get_ready(plan: Json, host: str) -> None:
 def cut_over(plan: Json, host: str) -> None:
     """Runs on all hosts at once, so that the VIP moves during the switchover."""
     if CANDIDATE.exists():
-        run("systemctl", "stop", "--no-block", "keepalived.service")
         try:
             switch_over(plan, host, CANDIDATE.read_text())
         finally:
+            # Not earlier, because PostgreSQL needs the VIP to tell waiting clients that their sessions end.
+            run("systemctl", "stop", "--no-block", "keepalived.service")
             # If this host still leads, HAProxy must be able to reach it.
             serve("pg-ha-firewall.service")
             run("systemctl", "reload", "patroni.service")

@@ -8,7 +8,7 @@
 # ${cluster.name()}: PostgreSQL ${platform.postgresql()} on ${el ? "RHEL, Rocky or AlmaLinux " + platform.distribution().release() : platform.title()}
 
 @if(el)
-**Config files only, not installed on EL.** The files pass the validators of Debian's builds of these programs. No one has run the commands on this page against EL's packages or its SELinux policy, so try them on test hosts first. There are no exporters.
+**Config files only, never installed on RHEL.** The files pass the validators of Debian's builds of these programs. No one has run the commands on this page against RHEL's packages or its SELinux policy, so try them on test hosts first. There are no exporters.
 @else
 **Config files only.** Install them with the commands below, or with your own automation. `report.html` explains the design.${platform.pgdg() ? " These commands were only tested with Debian's own packages, so try them on test hosts first." : ""}
 @endif

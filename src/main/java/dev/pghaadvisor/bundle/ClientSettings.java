@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -34,6 +35,9 @@ public record ClientSettings(List<Message> notes, List<Driver> drivers) {
 		if (plan.shape().entry().balanced()) {
 			notes.add((entry.unnamed() ? Message.of("connect.balancer") : Message.NONE)
 				.then(Message.of("connect.behind-balancer")));
+		}
+		if (plan.haproxy() != null) {
+			notes.add(Message.of("connect.reads", Ports.HAPROXY_READ));
 		}
 		if (entry.targets().size() > 1) {
 			notes.add(Message.of("connect.hosts"));

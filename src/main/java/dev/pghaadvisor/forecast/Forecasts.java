@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Forecasts {
 
 	/** Version of the formulas, saved in each lab recording. */
-	public static final String MODEL = "8";
+	public static final String MODEL = "9";
 
 	/**
 	 * The longest time that a pool waits between connection attempts, in seconds.

@@ -54,7 +54,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 			case LEADER_PEERCUT -> peersLost();
 			case PATRONI_KILL -> entryPoint().patroniKilled();
 			case SWITCHOVER -> switchover();
-			case REPLICA_POWEROFF -> replicaFailed();
+			case REPLICA_POWEROFF -> replicaHostFailed();
 			case ETCD_MEMBER_KILL -> bounded(new Span(0, 0, 0.5),
 					"If the failed member was the etcd leader, the other members elect a new leader within 2 s. "
 							+ "Patroni keeps retrying long enough to outlast the election.");
@@ -339,6 +339,19 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 
 	private EntryPointOutages entryPoint() {
 		return new EntryPointOutages(this.steps, this.synchronous.stalls(this.shape));
+	}
+
+	/** At worst, the replica's host also ran the HAProxy that clients use. */
+	private Outage replicaHostFailed() {
+		Outage replica = replicaFailed();
+		if (replica.unbounded() || !Scenario.LB_POWEROFF.concerns(shape()) || !shape().entryOnDatabaseHosts()) {
+			return replica;
+		}
+		Span span = replica.span();
+		return bounded(
+				new Span(span.best(), span.expected(),
+						Math.max(span.worst(), entryPoint().haproxyHostFailed().span().worst())),
+				replica.how() + " " + Messages.text("outage.replica-with-haproxy"));
 	}
 
 }

@@ -79,18 +79,17 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 			.anyMatch((one) -> one.effect() instanceof Effect.RequireFull && !one.rule().equals(PRECAUTION));
 		String wanted = recommendation.keepsRunning() ? "keep" : essential ? "need" : "recommend";
 		String title = needed ? (included ? wanted : "add-elsewhere") : (included ? "optional" : "no");
-		Message basis = (needed && included && !essential) ? Message.of("haproxy.judged") : Message.NONE;
 		return new HaproxyAnswer(needed, Message.of("haproxy." + title),
-				basis.then(effect(cluster))
-					.then(other.map((one) -> speed(cluster, one)).orElse(Message.NONE))
-					.then(shape.single() ? Message.NONE : Message.of("haproxy.keepalives")),
+				effect(cluster, needed && !essential)
+					.then(other.map((one) -> speed(cluster, one)).orElse(Message.NONE)),
 				advice.given().isPresent() ? List.of() : flips(recommendation, shape),
 				Message.of(needed ? "haproxy.could-skip" : "haproxy.would-add"));
 	}
 
-	private static Message effect(Assessment cluster) {
+	private static Message effect(Assessment cluster, boolean judged) {
 		return Message.of(switch (cluster.waitingQuery()) {
-			case OWN_HOSTS, SHARED_HOSTS, BALANCER -> "haproxy.does." + cluster.waitingQuery().id();
+			case OWN_HOSTS, SHARED_HOSTS -> "haproxy.does." + cluster.waitingQuery().id() + (judged ? ".judged" : "");
+			case BALANCER -> "haproxy.does.balancer";
 			case HANGS -> cluster.shape().single() ? "haproxy.effect.one-server"
 					: (cluster.reads() == ReplicaReads.DRIVERS) ? "haproxy.does.drivers" : "haproxy.does.keepalived";
 		});
@@ -111,8 +110,9 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 	private static List<Flip> flips(Recommendation recommendation, Shape shape) {
 		Design other = shape.design().other();
 		return ((other == Design.FULL) ? TO_FULL : TO_SIMPLE).stream()
-			// A load balancer reaches other subnets by itself.
-			.filter((line) -> !(shape.entry().balanced() && line.equals("network routed")))
+			// A load balancer reaches other subnets and splits reads by itself.
+			.filter((line) -> !(shape.entry().balanced()
+					&& List.of("network routed", "routing advanced").contains(line)))
 			.map((line) -> flip(recommendation, line.split(" "), other))
 			.flatMap(Optional::stream)
 			.limit(MOST_FLIPS)

@@ -120,9 +120,9 @@ class OwnSettingsTests {
 			postgresqlSettings | listen_addresses = '*' | Patroni manages
 			postgresqlSettings | archive_command = 'cp %p x' | depend on archive_command
 			postgresqlSettings | wal_level = minimal | too low
-			postgresqlSettings | shared_buffers = 1TB | databaseMemoryGb
+			postgresqlSettings | shared_buffers = 1TB | more RAM
 			postgresqlSettings | max_connections = 5 | at least 25
-			postgresqlSettings | max_wal_size = 64GB | walDiskGb
+			postgresqlSettings | max_wal_size = 64GB | more disk space for WAL
 			postgresqlSettings | search_path = 'a | quotes
 			pgHba | host all all 0.0.0.0/0 scram-sha-256 | whole internet
 			pgHba | host all all 10.0.0.0/8 trust | without a password

@@ -42,7 +42,8 @@ class ConsequenceTests {
 			.last()
 			.asString()
 			.endsWith(" settings have different values");
-		assertThat(consequence.details()).anyMatch((line) -> line.startsWith("New reason: Your SLA leaves no time"))
+		assertThat(consequence.details())
+			.anyMatch((line) -> line.startsWith("New reason: Your availability target leaves little time"))
 			.anyMatch((line) -> line.startsWith("New warning: The estimated availability is "))
 			.anyMatch((line) -> line.startsWith("No longer a warning: "))
 			.anyMatch((line) -> line.startsWith("Settings: ") && line.contains("shared_buffers 2816MB → 3GB, ")

@@ -28,7 +28,7 @@ class DecisionRecordTests {
 		Map<String, String> large = Recommendations
 			.answers("criticality=internal&failover-errors=tolerated&workload=large");
 		String record = record(WRITER.view(Recommendations.ADVISOR.consult(large, Map.of())));
-		String against = "A large database is likely to need its replicas";
+		String against = "Your database is large";
 		assertThat(record.substring(0, record.indexOf("## Consequences"))).doesNotContain(against);
 		assertThat(record.substring(record.indexOf("## Rejected"))).contains(against);
 	}

@@ -92,7 +92,8 @@ class HaproxyAnswerTests {
 
 	@Test
 	void theAnswerOnlyClaimsASpeedThatTheForecastsShow() {
-		assertThat(view(Map.of(), Map.of()).decision().haproxy().effect().english()).contains("Failover isn't faster.");
+		assertThat(view(Map.of(), Map.of()).decision().haproxy().effect().english())
+			.contains("A failover takes about as long in both.");
 		assertThat(
 				view(Map.of("network", "aws", "routing", "advanced"), Map.of()).decision().haproxy().effect().english())
 			.containsPattern("shortens a failover by \\d+ s");

@@ -3,6 +3,7 @@ package dev.pghaadvisor.lab.client;
 import java.util.List;
 import java.util.Map;
 
+import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.component.Components;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +26,8 @@ class ClientEndpointTests {
 		ClientEndpoint endpoint = new ClientEndpoint(persona.plan(), null, "ca.crt");
 		assertThat(endpoint.write()).isEqualTo(write);
 		assertThat(endpoint.read()).isEqualTo(read);
-		String readme = Components.bundle(persona.plan(), Map.of()).file("INSTALL.md").text();
+		Bundle bundle = Components.bundle(persona.plan(), Map.of());
+		String readme = bundle.file("INSTALL.md").text() + bundle.file("CONNECT.md").text();
 		if (persona.plan().balancer() == null) {
 			assertThat(readme).contains(write.replaceFirst("[?].*", ""));
 		}

@@ -66,7 +66,7 @@ class ManualPagesTests {
 			.containsPattern("Release 20\\d\\d");
 		assertThat(this.mvc.get().uri("/manual/guide.md")).hasStatusOk()
 			.bodyText()
-			.contains("Choose a design", "src=\"images/advice.png\"");
+			.contains("1. Answer", "src=\"images/advice.png\"");
 		assertThat(this.mvc.get().uri("/manual/images/advice.png")).hasStatusOk().hasContentType("image/png");
 		assertThat(this.mvc.get().uri("/manual/limits.md")).bodyText().contains("The records").doesNotContain("../src");
 		assertThat(this.mvc.get().uri("/manual/missing.md")).hasStatus(404);

@@ -44,7 +44,7 @@ class LandingPagesTests {
 	@ParameterizedTest
 	@CsvSource({ "failure=other-host&setup=vip-on-leader, No client is left hanging, default settings hangs",
 			"failure=power-loss&setup=own-hosts, default settings hangs, No client is left hanging",
-			"failure=typo&setup=simple, default settings hangs, default settings hangs" })
+			"failure=typo&setup=typo, default settings hangs, default settings hangs" })
 	void theReplayShowsTheChosenFailureWithBothConclusions(String query, String simple, String full) {
 		assertThat(this.mvc.get().uri("/?" + query)).bodyText()
 			.containsSubsequence("Keepalived alone:", simple, "HAProxy:", full);

@@ -149,8 +149,10 @@ class SmallZipTests {
 		assertThat(small.files().keySet())
 			.noneMatch((path) -> path.matches(".*[.]py|[^/]*[.]yml|(plays|tasks|second)/.*"));
 		assertThat(lacking(small)).as("%s", answers).isEmpty();
-		assertThat(small.file("answers.yaml").text())
-			.isEqualTo(whole.file("answers.yaml").text().replace("\nrulesVersion:", "\nfiles: configs\nrulesVersion:"));
+		assertThat(small.file("answers.yaml").text()).isEqualTo(whole.file("answers.yaml")
+			.text()
+			.replace("\nrulesVersion:",
+					(full.plan().shape().platform().enterpriseLinux() ? "" : "\nfiles: configs") + "\nrulesVersion:"));
 		assertThat(findings(small)).as("%s", answers).isSubsetOf(findings(whole));
 		// The README names the pooler's differences, and a standby changes the first
 		// site's files.

@@ -45,8 +45,9 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 class BundleCheckIT {
 
 	/** Path patterns for documentation files. */
-	private static final List<String> PROSE = List.of("(README|INSTALL|OPERATIONS|TROUBLESHOOTING|UPGRADE)[.]md",
-			"report[.]md", "report[.]html", "[.]gitignore");
+	private static final List<String> PROSE = List.of(
+			"(README|INSTALL|CONNECT|OPERATIONS|TROUBLESHOOTING|UPGRADE)[.]md", "report[.]md", "report[.]html",
+			"[.]gitignore");
 
 	/** The full design on every platform. This design includes every component. */
 	private static final Set<Persona> FULL = Arrays.stream(Persona.values())

@@ -46,11 +46,12 @@ class EvidencePageTests {
 		@Test
 		void theMatrixTellsMeasuredBrokenOpenAndMissingApart() {
 			assertThat(this.mvc.get().uri("/evidence")).bodyText()
-				.contains("class=\"measured\" data-label=\"simple-3 on Debian 13\"><a href=\"#debian-13-simple-3",
+				.contains(
+						"class=\"measured\" data-label=\"Simple design, 3 hosts on Debian 13\"><a href=\"#debian-13-simple-3",
 						"6 runs, 2 settings, 2 failed",
-						"class=\"none\" data-label=\"simple-3 on Debian 13\">doesn&#39;t apply")
-				.containsPattern("class=\"open\" data-label=\"[a-z0-9-]+ on Debian 1[23]\">not proven")
-				.containsPattern("Clusters without a recording.*\\s*<ul.*<li>full-5 on Debian 13");
+						"class=\"none\" data-label=\"Simple design, 3 hosts on Debian 13\">doesn&#39;t apply")
+				.containsPattern("class=\"open\" data-label=\"[\\w, ]+ on Debian 1[23]\">not proven")
+				.containsPattern("Clusters without a recording.*\\s*<ul.*<li>Full design, 5 hosts on Debian 13");
 		}
 
 		@Test

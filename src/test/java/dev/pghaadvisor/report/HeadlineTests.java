@@ -179,7 +179,7 @@ class HeadlineTests {
 		ReportView view = WRITER.view(ADVISOR.consult(Map.of("criticality", "revenue", "hosts", "three"), Map.of()));
 		assertThat(view.comparison()).extracting(ReportView.Contrast::about)
 			.containsExactly("Write outage if the leader's host fails", "A query that waits for a dead leader",
-					"Reading from replicas", "The entry point, if a database host fails", "Planned switchover",
+					"Reading from replicas", "Another host dies", "Planned switchover",
 					"To operate");
 		assertThat(view.comparison()).allSatisfy((row) -> assertThat(row.cells()).hasSize(2));
 		assertThat(view.sides()).allSatisfy((side) -> assertThat(side.doesNotSurvive())
@@ -200,7 +200,7 @@ class HeadlineTests {
 		ADVISOR.ruleBook().presets().forEach((preset) -> {
 			Map<String, byte[]> documents = WRITER.documents(ADVISOR.consult(preset.answers(), Map.of()));
 			assertThat(new String(documents.get("report.md"), StandardCharsets.UTF_8))
-				.containsSubsequence("# Build", "HAProxy.**", "    Applications", "A single server would stay down",
+				.containsSubsequence("# Build", "A single server would stay down", "HAProxy.**", "    Applications",
 						"## What to order", "## Main risks", "## With and without HAProxy", "## Next steps")
 				.doesNotContain("## Settings");
 			assertThat(new String(documents.get("report-details.md"), StandardCharsets.UTF_8))

@@ -32,3 +32,5 @@ configs-full 2026-12-30T23:43:34Z 00-set-up:
 automatic-updates 2026-12-30T23:47:20Z 01-update-openssl:
   cause: The script couldn't overwrite a file that the runner had written. The update didn't start.
   fixed: "8f75ea73"
+watchdog 2026-12-31T13:23:52Z WatchdogIT:
+  cause: The status didn't show the armed watchdog, and its output was lost. Its probes probably timed out on the emulated CPU. softdog had caused no reset at a stop, a restart or the package's scripts. The run ended before Patroni was frozen.

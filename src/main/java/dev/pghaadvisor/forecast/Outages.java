@@ -344,13 +344,13 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	/** At worst, the replica's host also ran the HAProxy that clients use. */
 	private Outage replicaHostFailed() {
 		Outage replica = replicaFailed();
-		if (replica.unbounded() || !Scenario.LB_POWEROFF.concerns(shape()) || !shape().entryOnDatabaseHosts()) {
+		boolean shared = Scenario.LB_POWEROFF.concerns(shape()) && shape().entryOnDatabaseHosts();
+		Outage proxy = shared ? entryPoint().haproxyHostFailed() : null;
+		if (proxy == null || replica.unbounded()) {
 			return replica;
 		}
 		Span span = replica.span();
-		return bounded(
-				new Span(span.best(), span.expected(),
-						Math.max(span.worst(), entryPoint().haproxyHostFailed().span().worst())),
+		return bounded(new Span(span.best(), span.expected(), Math.max(span.worst(), proxy.span().worst())),
 				replica.how() + " " + Messages.text("outage.replica-with-haproxy"));
 	}
 

@@ -98,7 +98,8 @@ class WatchdogIT {
 					servers.on(address, "systemctl start patroni").within(300).run().orThrow();
 				}
 				lead(servers, first, address, other, stopwatch, machine);
-				deployment.change("ansible-playbook status.yml | grep 'Watchdog *armed on " + first + "'");
+				deployment.change("ansible-playbook status.yml >~/status; cat ~/status; grep 'Watchdog *armed on "
+						+ first + "' ~/status");
 				Map<String, Double> softdog = hang(servers, plan, machine, "RESET");
 				System.out.println("softdog: " + softdog);
 				awaitBoot(servers, address);

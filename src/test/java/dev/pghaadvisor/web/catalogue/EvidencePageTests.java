@@ -47,10 +47,10 @@ class EvidencePageTests {
 		void theMatrixTellsMeasuredBrokenOpenAndMissingApart() {
 			assertThat(this.mvc.get().uri("/evidence")).bodyText()
 				.contains(
-						"class=\"measured\" data-label=\"Simple design, 3 hosts on Debian 13\"><a href=\"#debian-13-simple-3",
+						"data-label=\"Simple design, 3 hosts on Debian 13\" class=\"measured\"><a href=\"#debian-13-simple-3",
 						"6 runs, 2 settings, 2 failed",
-						"class=\"none\" data-label=\"Simple design, 3 hosts on Debian 13\">doesn&#39;t apply")
-				.containsPattern("class=\"open\" data-label=\"[\\w, ]+ on Debian 1[23]\">not proven")
+						"data-label=\"Simple design, 3 hosts on Debian 13\" class=\"none\">doesn&#39;t apply")
+				.containsPattern("data-label=\"[\\w, ]+ on Debian 1[23]\" class=\"open\">not proven")
 				.containsPattern("Clusters without a recording.*\\s*<ul.*<li>Full design, 5 hosts on Debian 13");
 		}
 

@@ -76,7 +76,7 @@ class RecommendedClusterTests {
 
 	@ParameterizedTest
 	@CsvSource({ "hosts=one, one-server-has-the-only-copy", "routing=pooling, commits-wait-without-a-replica",
-			"hosts=two, one-replica-only" })
+			"hosts=two, sync-continues-alone" })
 	void theMainRiskIsAboutThisCluster(String query, String rule) {
 		assertThat(view(consult(query, Map.of())).brief().mainRisk()).extracting(ReportView.Notice::rule)
 			.containsExactly(rule);

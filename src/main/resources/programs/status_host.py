@@ -17,6 +17,7 @@ import time
 import tomllib
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -125,8 +126,14 @@ def watchdog() -> bool | None:
     """Returns whether Patroni has opened the device, which arms it, or None if the files set up no watchdog."""
     if not Path("/etc/systemd/system/patroni.service.d/pg-ha-watchdog.conf").exists():
         return None
-    process = run("systemctl", "show", "-P", "MainPID", "patroni").strip()
-    return bool(run("find", f"/proc/{process}/fd", "-lname", "/dev/watchdog*", check=False))
+    # Starts no program, so that it also answers on an overloaded host.
+    for name in Path("/proc").glob("[0-9]*/comm"):
+        with suppress(FileNotFoundError, ProcessLookupError):
+            if name.read_bytes() == b"patroni\n" and any(
+                os.path.realpath(file).startswith("/dev/watchdog") for file in name.with_name("fd").iterdir()
+            ):
+                return True
+    return False
 
 
 def probes(topology: Json) -> dict[str, Callable[[], object]]:

@@ -122,10 +122,11 @@ class Status:
         yield from self.help()
         if self.cluster.get("pause"):
             yield Row("Failover", "off, because the cluster is in maintenance mode", True)
-        elif self.leader in self.writers and (armed := self.facts("watchdog").get(self.leader)) is not None:
+        elif armed := self.facts("watchdog").get(self.leader):
+            yield Row("Watchdog", f"armed on {self.leader}")
+        elif armed is False and self.leader in self.writers:
             # Failover works without it, and containers can't have one, so the cluster stays healthy.
-            missing = f'NOT armed on {self.leader}. See "The watchdog" in OPERATIONS.md.'
-            yield Row("Watchdog", f"armed on {self.leader}" if armed else missing)
+            yield Row("Watchdog", f'NOT armed on {self.leader}. See "The watchdog" in OPERATIONS.md.')
         if self.topology["vip"]:
             holders = [name for name, holds in self.facts("vip").items() if holds]
             # During a physical import, a cluster without a second site has no VIP.

@@ -98,8 +98,8 @@ class WatchdogIT {
 					servers.on(address, "systemctl start patroni").within(300).run().orThrow();
 				}
 				lead(servers, first, address, other, stopwatch, machine);
-				deployment.change("ansible-playbook status.yml >~/status; cat ~/status; grep 'Watchdog *armed on "
-						+ first + "' ~/status");
+				// The status fails, because Keepalived is stopped on that host.
+				deployment.change("ansible-playbook status.yml >~/status || true");
 				Map<String, Double> softdog = hang(servers, plan, machine, "RESET");
 				System.out.println("softdog: " + softdog);
 				awaitBoot(servers, address);
@@ -118,6 +118,7 @@ class WatchdogIT {
 					.run()
 					.orThrow();
 			}
+			deployment.change("cat ~/status; grep 'Watchdog *armed on " + first + "' ~/status");
 		}
 		stopwatch.total();
 	}

@@ -60,11 +60,12 @@ public final class VirtualMachine implements AutoCloseable {
 			mkfs.ext4 -q -d "$root" "$root/../disk"
 			""";
 
+	/** Newer CPU features and the kernel's hardening are very slow to emulate. */
 	private static final String BOOT = """
 			folder=$1 kernel=$2 card=$3 control=$4
-			exec qemu-system-x86_64 -accel tcg -cpu max -smp 1 -m 4096 -nodefaults -no-user-config -display none \\
+			exec qemu-system-x86_64 -accel tcg -cpu qemu64 -smp 1 -m 4096 -nodefaults -no-user-config -display none \\
 				-kernel "$kernel"/boot/vmlinuz-* -initrd "$kernel"/boot/initrd.img-* \\
-				-append "root=/dev/vda rw console=ttyS0 net.ifnames=0 panic=5" \\
+				-append "root=/dev/vda rw console=ttyS0 net.ifnames=0 panic=5 mitigations=off init_on_alloc=0 norandmaps" \\
 				-drive "file=$folder/disk,format=raw,if=virtio,cache=unsafe" \\
 				-drive "file=$folder/database,format=raw,if=virtio,cache=unsafe" \\
 				-netdev "tap,id=net,ifname=$card,script=no,downscript=no" -device virtio-net-pci,netdev=net,romfile= \\

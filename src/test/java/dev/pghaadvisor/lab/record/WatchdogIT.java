@@ -51,7 +51,7 @@ class WatchdogIT {
 	 * These services run TLS health checks every second, which would saturate the
 	 * emulated CPU.
 	 */
-	private static final String TOO_MUCH = "systemctl stop keepalived pg-ha-etcd-yield.timer pg-ha-divergence.timer";
+	private static final String TOO_MUCH = "systemctl disable --now keepalived pg-ha-etcd-yield.timer pg-ha-divergence.timer";
 
 	private static final String MAIN_PROCESS = "$(systemctl show -P MainPID patroni)";
 
@@ -79,6 +79,8 @@ class WatchdogIT {
 			String first = plan.hosts().get(0).name().toString();
 			String address = plan.hosts().get(0).address().toString();
 			String other = plan.hosts().get(1).address().toString();
+			// A crashed leader's rewind would take minutes on the emulated CPU.
+			servers.on(address, TOO_MUCH + " && systemctl stop patroni && sync").within(120).run().orThrow();
 			servers.powerOff(first);
 			try (VirtualMachine machine = servers.virtualise(first, address)) {
 				awaitBoot(servers, address);
@@ -163,9 +165,9 @@ class WatchdogIT {
 		stopwatch.part(host + " leads", () -> {
 			Output done = servers
 				.on(other,
-						"for try in $(seq 400); do [ \"$(pg-ha-cluster leader 2>/dev/null)\" != " + host
+						"for try in $(seq 150); do [ \"$(pg-ha-cluster leader 2>/dev/null)\" != " + host
 								+ " ] || exit 0; ! pg-ha-cluster healthy 2>/dev/null || hactl switchover --candidate "
-								+ host + " --force; sleep 2; done; hactl list; exit 1")
+								+ host + " --force; sleep 5; done; hactl list; exit 1")
 				.within(900)
 				.run();
 			if (done.failed()) {

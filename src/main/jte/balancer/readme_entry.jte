@@ -7,7 +7,7 @@
 !{Reads reads = Reads.of(cluster.plan());}
 ## 3. Configure the load balancer
 
-**Not proven:** these files weren't tested behind ${balancer.title()}${balancer == Balancer.AWS && cluster.direct() ? ", only behind an HAProxy simulating AWS's documented health checks (see Evidence in the advisor)" : ""}. Use the values below. Then test a switchover and a host failure@if(cluster.direct()), and switch over to each host once@endif. During these tests, run `writer.py` on an application server to measure the outage.@if(balancer == Balancer.AWS) AWS probe intervals are approximate. Users have seen new connections reach an unhealthy target for up to 40 s longer (aws/containers-roadmap, issue 470).@endif
+**Not proven:** these files weren't tested behind ${balancer.title()}${balancer == Balancer.AWS && cluster.direct() ? ", only behind an HAProxy simulating AWS's documented health checks (see Evidence in the advisor)" : ""}. Use the values below. Then test a switchover and a host failure@if(cluster.direct()), and switch over to each host once@endif. During these tests, run ${cluster.platform().installed() ? "`writer.py`" : "the loop at the end of this page"} on an application server to measure the outage.@if(balancer == Balancer.AWS) AWS probe intervals are approximate. Users have seen new connections reach an unhealthy target for up to 40 s longer (aws/containers-roadmap, issue 470).@endif
 
 @template.balancer.listeners(cluster = cluster)
 
@@ -49,4 +49,8 @@ A target is healthy whenever its HAProxy is running. HAProxy itself finds the le
 
 
 @template.balancer.hetzner(cluster = cluster)
+@elseif(balancer == Balancer.OTHER)
+
+
+@template.balancer.haproxy(cluster = cluster)
 @endif

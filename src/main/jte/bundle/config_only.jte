@@ -1,16 +1,17 @@
 @import dev.pghaadvisor.bundle.HostFiles
-@import dev.pghaadvisor.plan.shape.Role
+@import dev.pghaadvisor.forecast.Scenario
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var platform = cluster.platform();}
 !{boolean el = platform.enterpriseLinux();}
-!{var databases = cluster.names(Role.POSTGRESQL);}
+!{var all = String.join(", ", cluster.hosts().stream().map(HostFiles::name).toList());}
+!{var psql = "PGPASSWORD=$(cat secrets/application) psql \"host=" + cluster.entryPoint().address() + " port=" + cluster.writePort() + " dbname=" + cluster.database() + " user=" + cluster.applicationUser() + " " + cluster.entryPoint().libpqTimeouts() + " target_session_attrs=read-write" + cluster.entryPoint().libpqTls() + "\"";}
 !{var patronictl = "patronictl -c " + platform.paths().patroni();}
 # ${cluster.name()}: PostgreSQL ${platform.postgresql()} on ${el ? "RHEL, Rocky or AlmaLinux " + platform.distribution().release() : platform.title()}
 
 @if(el)
-**Config files only, never installed on RHEL.** The files pass the validators of Debian's builds of these programs. No one has run the commands on this page against RHEL's packages or its SELinux policy, so try them on test hosts first. There are no exporters.
+**Config files only, never installed on RHEL.** The files pass the validators of Debian's builds of these programs. No one has run `install.sh` against RHEL's packages or its SELinux policy, so try it on test hosts first. There are no exporters.
 @else
-**Config files only.** Install them with the commands below, or with your own automation. `report.html` explains the design.${platform.pgdg() ? " These commands were only tested with Debian's own packages, so try them on test hosts first." : ""}
+**Config files only.** Install them with `install.sh`, or with your own automation. `report.html` explains the design.${platform.pgdg() ? " The script was only tested with Debian's own packages, so try it on test hosts first." : ""}
 @endif
 ${""}
 
@@ -36,158 +37,65 @@ ${""}
 Save the bucket's access key ID as `secrets/s3-key`, and its secret key as `secrets/s3-secret`.
 
 @endif
-Create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/`, and keep that folder private. Then copy each host's folder to that host.
+Create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/`, and keep that folder private. Then copy the script and each host's folder to that host.
 
 On your machine:
 
 ```sh
 sh prepare.sh
 @for(HostFiles host : cluster.hosts())
-scp -rp hosts/${host.name()} ${host.address()}:
+scp -rp ${cluster.ssh().options(host.name())}install.sh hosts/${host.name()} ${cluster.ssh().copyTo(host.name())}:
 @endfor
 ```
 
-@template.bundle.git(cluster = cluster)
+## 2. Install
 
-## 2. Install the packages and files
+The hosts must be new, with no PostgreSQL or etcd data. The settings assume **${cluster.plan().inventory().databaseMemoryGb()} GB of RAM** per database host${cluster.keepalived() ? ", and the interface " + cluster.interfaces() : ""}. `install.sh` checks that and the host's address before it changes anything.
 
-Run all commands on the hosts as root.${el ? "" : " The hosts must be new, with no PostgreSQL or etcd on them."} The database and its WAL share `${el ? "/var/lib/pgsql" : "/var/lib/postgresql"}`, so give that file system the space that the report lists for both.
+The database and its WAL share `${el ? "/var/lib/pgsql" : "/var/lib/postgresql"}`, so give that file system the space that the report lists for both.${cluster.plan().shape().backupsOnWitness() ? " The backup host also runs etcd, so first mount a separate disk there at `/var/lib/pgbackrest`." : ""}${cluster.addOns().backupHost() ? " The database hosts and the backup host all need the same pgBackRest version." : ""}
 
 @template.bundle.config_repositories(cluster = cluster)
 
 @if(el)
-The commands below also set the SELinux labels, and open the ports in firewalld. Cloud images lack firewalld. Once it starts, it blocks other services except SSH.${cluster.direct() ? "" : " Without `haproxy_connect_any`, SELinux stops HAProxy from binding its ports and reaching PostgreSQL."}${cluster.keepalived() ? " Keepalived's check is below `/usr/libexec/keepalived`, where SELinux lets it use any port." : ""}
+The script also sets the SELinux labels, and opens the ports in firewalld. Cloud images lack firewalld. Once it starts, it blocks other services except SSH.${cluster.keepalived() ? " Keepalived's check is below `/usr/libexec/keepalived`, where SELinux lets it use any port." : ""}
 @else
-The commands below also keep automatic updates from restarting the cluster${cluster.keepalived() ? ", and systemd-networkd from removing the VIP" : ""}. The firewall rules only filter the cluster's ports. If you use ufw or another firewall, allow the connections in `firewall.nft` there too.
+The script's firewall rules only filter the cluster's ports. If you use ufw or another firewall, allow the connections in `firewall.nft` there too.
 @endif
-${"\n"}Run them in the host's copy of its folder, and then delete that copy.${cluster.plan().shape().backupsOnWitness() ? " The backup host also runs etcd, so first mount a separate disk there at `/var/lib/pgbackrest`." : ""}
+${"\n"}Run all commands on the hosts as root. The hosts' order doesn't matter, and you can repeat both commands.
 
-@for(var step : cluster.hostsByCommands().entrySet())
-On ${step.getValue()}:
-
-```sh
-${step.getKey()}
-```
-
-@endfor
-## 3. Start the services
-
-@if(!cluster.existingEtcd())
-On ${String.join(", ", cluster.names(Role.ETCD))}:
+On ${all}:
 
 ```sh
-systemctl enable --now --no-block etcd
+sh install.sh
 ```
 
-@endif
-The first database host creates the cluster. If it doesn't become the leader within a few minutes, read `journalctl -u patroni`.
+When that has run everywhere, the next command waits for the cluster${cluster.addOns().pooled() ? ", starts PgBouncer" : ""}${cluster.addOns().backedUp() ? ", takes the first backup" : ""} and lists the members.
 
-On ${cluster.firstDatabase()}:
+On ${all}:
 
 ```sh
-systemctl enable --now patroni
-until ${cluster.view().curlToPatroni()} -fs -o /dev/null ${cluster.urls().patroni(cluster.view().members(Role.POSTGRESQL).get(0).address())}/primary; do sleep 2; done
+sh install.sh finish
 ```
 
-@if(!cluster.single())
-On ${String.join(", ", databases.subList(1, databases.size()))}:
-
-```sh
-systemctl enable --now patroni
-```
+@if(cluster.plan().balancer() != null)
+@template.balancer.readme_entry(cluster = cluster)
 
 @endif
-@if(cluster.addOns().pooled())
-On ${cluster.firstDatabase()}:
-
-```sh
-su - postgres -c "psql -v ON_ERROR_STOP=1 -f /etc/patroni/pooler.sql"
-```
-
-On ${String.join(", ", databases)}:
-
-```sh
-systemctl enable --now pgbouncer pg-ha-pooler.path
-```
-
-@endif
-@if(cluster.addOns().backupHost())
-The database hosts and the backup host all need the same pgBackRest version.
-
-On ${String.join(", ", databases)}, ${cluster.names(Role.PGBACKREST).get(0)}:
-
-```sh
-systemctl enable --now pgbackrest
-```
-
-@endif
-@if(cluster.addOns().backedUp())
-Take the first backup, and schedule the others. The first command can need several tries, because the leader's attempts to archive WAL hold the same lock.
-
-On ${cluster.addOns().s3() ? cluster.firstDatabase() : cluster.names(Role.PGBACKREST).get(0)}:
-
-```sh
-for try in $(seq 12); do su - postgres -c "pgbackrest --stanza=${cluster.name()} stanza-create" && break; sleep 5; done
-systemctl start pg-ha-backup.service
-@if(cluster.addOns().s3())
-```
-
-On ${String.join(", ", databases)}:
-
-```sh
-@endif
-systemctl enable --now pg-ha-backup.timer
-```
-
-@endif
-@if(!cluster.direct())
-On ${String.join(", ", cluster.names(Role.HAPROXY))}:
-
-```sh
-systemctl enable --now haproxy
-```
-
-@endif
-@if(cluster.keepalived())
-On ${String.join(", ", cluster.names(Role.KEEPALIVED))}:
-
-```sh
-systemctl enable --now keepalived
-```
-
-@elseif(cluster.plan().balancer() != null)
-Then configure your load balancer:
-
-@template.balancer.listeners(cluster = cluster)
-
-@template.balancer.ports(cluster = cluster)
-
-@endif
-## 4. Check
-
-List the members.${cluster.single() ? "" : " To test a switchover, repeat the last command with `switchover` instead of `list`."}
-
-On ${cluster.firstDatabase()}:
-
-```sh
-set -a; . /etc/patroni_env.conf${cluster.existingEtcd() ? "; . /etc/patroni/etcd/environment" : ""}; set +a
-${patronictl} list
-```
+## ${cluster.step(3)}. Connect
 
 Connect with `secrets/application`${cluster.tls() ? " and `secrets/ca.crt`" : ""}. The query returns `f` once the entry point has found the leader, which takes a few seconds.
 
 On an application server:
 
 ```sh
-PGPASSWORD=$(cat secrets/application) psql "host=${cluster.entryPoint().address()} port=${cluster.writePort()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=3 target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
+${psql} -c "SELECT pg_is_in_recovery()"
 ```
 
 @if(el)
 If a service fails, look for SELinux denials with `ausearch -m avc -ts recent`.
 @endif
 
-## 5. Connect your applications
-
+${""}
 Give each application its driver's settings from [CONNECT.md](CONNECT.md). Otherwise a session can hang for hours after a host has failed.
 
 @template.bundle.service_file(cluster = cluster)
@@ -230,7 +138,6 @@ Once the replicas stream again and have caught up, return to strict mode:
 @if(cluster.tls())
 - Watch the certificates' expiry: 10 years, or 13 months with your own CA. `sh prepare.sh --renew` creates new ones, which you then install.
 @endif
-- ${cluster.single() ? "**There is no automatic failover.** Power off the server once before you go live, and check that everything starts again." : "Power off the leader once before you go live."}
 @if(!cluster.plan().inventory().databaseRoles().isEmpty())
 - Create your additional roles and their databases on the leader. Their `pg_hba` lines exist, and `secrets/roles/` has passwords for them.
 @endif
@@ -238,4 +145,31 @@ Once the replicas stream again and have caught up, return to strict mode:
 - Install the packages for `${cluster.plan().postgres().value("shared_preload_libraries")}` before you start Patroni.
 @endif
 ${""}
+@template.bundle.git(cluster = cluster)
+
 PG HA Advisor ${dev.pghaadvisor.text.Release.NAME} generated these files.
+
+## Break it and watch
+
+Do this before you go live. This loop tries to commit once a second, until you press Ctrl-C.
+
+On an application server, in its own terminal:
+
+```sh
+while sleep 1; do date +%T; ${psql} -c "CREATE TEMPORARY TABLE beat ()"; done
+```
+
+@if(cluster.single())
+Cut the server's power, and turn it on again. **There is no automatic failover,** so writes only resume once it has booted.
+@else
+!{var forecast = cluster.forecast(Scenario.LEADER_POWEROFF);}
+First move the leader on purpose. Writes pause for a few seconds, and the command shows the new leader.
+
+On ${cluster.firstDatabase()}:
+
+```sh
+sh -ac '. /etc/patroni_env.conf${cluster.existingEtcd() ? "; . /etc/patroni/etcd/environment" : ""}; ${patronictl} switchover --force'
+```
+
+Wait a minute, and then cut that leader's power in your hypervisor or at the plug. A shutdown would be too gentle. Another host should accept writes after about ${Math.round(forecast.expected())} s${cluster.plan().balancer() != null ? ", plus the time that your load balancer's probes take" : ""}. Turn the host on again, and it rejoins as a replica by itself.
+@endif

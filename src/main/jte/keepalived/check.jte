@@ -4,16 +4,17 @@
 @param HostView host
 !{var within = host.decimal(host.plan().keepalived().respondsWithin());}
 #!/bin/sh
-@if(host.tls() && host.entryOnDatabaseHosts())
-# -k skips certificate verification. An expired certificate must not cause all hosts to give up the VIP
-# at the same time.
-@endif
+# Tells Keepalived whether this host can have the VIP.
 @if(host.direct())
 # leads: fails if this host's Patroni reports that it doesn't hold the leader lock (curl exits with 22). If
 # Patroni doesn't respond, the check still passes on the host that has the VIP. The server might just be busy,
 # or Patroni might be restarting while PostgreSQL keeps running. The "answers" check handles these cases and
 # waits longer.
 # answers: fails if Patroni doesn't respond in time, or immediately if Patroni isn't listening.
+@if(host.tls())
+# -k skips certificate verification. An expired certificate must not cause all hosts to give up the VIP
+# at the same time.
+@endif
 case $1 in
 @template.keepalived.leads(host = host, within = within)
 esac
@@ -21,6 +22,10 @@ esac
 # alive: fails if HAProxy on this host doesn't respond.
 # together: fails if this host can't reach any other member. This host might be the one that is cut off, so the VIP
 # must move.
+@if(host.tls())
+# -k skips certificate verification. An expired certificate must not cause all hosts to give up the VIP
+# at the same time.
+@endif
 case $1 in
 @if(host.plan().inventory().wasSimple())
 # Keepalived runs the simple design's checks until ${host.platform().installed() ? "reshape.yml restarts" : "you restart"} it.

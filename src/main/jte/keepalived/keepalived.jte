@@ -20,6 +20,9 @@ global_defs {
 }
 
 @if(host.direct())
+# This check does HAProxy's job. It asks this host's Patroni for /primary, which only returns 200 on the member with the
+# leader lock (Patroni, REST API). Every other host fails it and stays in FAULT, so only the leader can have the VIP.
+# After a failover, the check passes on the new leader, which takes the VIP and announces it with ARP.
 vrrp_script leads {
     script "${host.platform().paths().keepalivedCheck()} leads"
     interval ${host.plan().keepalived().interval()}

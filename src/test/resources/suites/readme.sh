@@ -21,12 +21,13 @@ follow_readme() {
 	for step in ~/steps/??; do
 		case $(cat "$step.on") in
 		'') echo "the README doesn't say where to run $step" >&2; return 1 ;;
-		'your machine') (cd "$small" && sh -ex "$step") ;;
+		'your machine') (cd "$small" && sh -ex "$step"); try_mistakes ;;
+		*'own terminal') (cd "$small" && says 'CREATE TABLE' sh -c "timeout 15 sh $step || true"); within 240 settled ;;
 		'an application server') (cd "$small" && within 90 says '^ f$' env -i PATH="$PATH" sh -e "$step") ;;
 		*)
 			for host in $(cat "$step.on"); do
 				ssh "$(address "$host")" 'cat >step' <"$step"
-				on "$host" "cd ~/$host && timeout 600 sh -ex ~/step"
+				on "$host" "cd ~ && timeout 600 sh -ex ~/step"
 			done
 			;;
 		esac
@@ -35,6 +36,34 @@ follow_readme() {
 	cp secrets/ca.crt ~/ca.crt
 	PGPASSWORD=$(cat secrets/application)
 	healthy
+	repeat_installation
+}
+
+# turned_down MESSAGE COMMAND: the command must fail on pg1 with that message, and install nothing.
+turned_down() { says "$1" on pg1 "cd ~ && if $2 2>&1; then exit 1; fi; ! test -e /etc/patroni"; }
+
+try_mistakes() {
+	turned_down usage 'sh install.sh finsh'
+	turned_down 'first run' 'sh install.sh finish'
+	turned_down "none of the cluster's addresses" "sed s/192.0.2.11/192.0.2.99/ install.sh >other.sh; sh other.sh"
+	turned_down 'correct interface' "sed 's/ on eth0/ on ens18/' install.sh >other.sh; sh other.sh"
+	turned_down 'MB to start' "echo 'MemTotal: 102400 kB' >ram; sed s,/proc/meminfo,ram, install.sh >other.sh; sh other.sh"
+	turned_down 'is missing' 'mkdir alone; cp install.sh alone; sh alone/install.sh'
+	turned_down 'contains data' 'mkdir -p /var/lib/postgresql/9/old; touch /var/lib/postgresql/9/old/PG_VERSION; sh install.sh'
+	on pg1 'rm -r /var/lib/postgresql/9'
+	# The README's command must complete a run that was interrupted among the packages.
+	on pg1 'cd ~ && { timeout 300 sh install.sh >first.log 2>&1 & timeout 120 sh -c "until grep -q ^Setting.up first.log; do sleep 0.2; done"; kill $!; }'
+	within 200 on pg1 '! pgrep -x "dpkg|apt-get" && ! test -e /var/lib/pg-ha/install/copied'
+}
+
+repeat_installation() {
+	local host before processes='systemctl show -P MainPID etcd patroni haproxy keepalived pgbouncer'
+	for host in pg1 pg2 pg3; do
+		before=$(on $host "$processes")
+		on $host 'cd ~ && sh install.sh && sh install.sh finish'
+		[ "$(on $host "$processes")" = "$before" ]
+	done
+	says 'differs' on pg1 'cd ~ && echo >>pg1/etc/patroni_env.conf && ! sh install.sh 2>&1'
 }
 
 members() { on pg1 'patronictl -c /etc/patroni/config.yml list -f tsv'; }

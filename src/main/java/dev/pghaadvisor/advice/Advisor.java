@@ -170,7 +170,7 @@ public final class Advisor {
 	 */
 	public Recommendation withFiles(Recommendation recommendation, BundleKind files) {
 		ClusterPlan plan = recommendation.plan();
-		if (files == BundleKind.FULL || plan == null || !plan.shape().platform().installed()) {
+		if (files != BundleKind.CONFIGS || plan == null || !plan.shape().platform().installed()) {
 			return recommendation;
 		}
 		SmallZip.refusal(plan).ifPresent((reason) -> {

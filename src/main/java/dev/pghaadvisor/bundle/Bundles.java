@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.text.Message;
 import org.commonmark.ext.heading.anchor.IdGenerator;
 
 /** Generates the bundle for a plan. */
@@ -44,6 +45,20 @@ public final class Bundles {
 				folder(cluster, more));
 	}
 
+	/** Wraps a plan's config files and their install script in containers. */
+	public static Bundle demo(ClusterPlan plan, List<Component> components, List<Message> differences) {
+		Cluster cluster = Cluster.of(plan, components);
+		List<BundleFile> files = new ArrayList<>(List.of(runnable(cluster, "prepare.sh", "prepare"),
+				runnable(cluster, "install.sh", "config_install"), runnable(cluster, "host.sh", "demo_host"),
+				plain(cluster, "Dockerfile", "demo_image"), BundleFile.plain("watch.py", Programs.standalone("demo_watch"))));
+		cluster.hosts().forEach((host) -> files.addAll(placed(host)));
+		String id = Sha256.hex(checksums(files).getBytes(StandardCharsets.UTF_8)).substring(0, 6);
+		files.add(BundleFile.plain("compose.yaml", Templates.render("bundle/demo_compose", Map.of("cluster", cluster, "id", id))));
+		files.add(BundleFile.plain("README.md", Templates.render("bundle/demo_readme", Map.of("cluster", cluster, "differences", differences))));
+		files.add(BundleFile.plain("SHA256SUMS", checksums(files)));
+		return new Bundle("demo-" + plan.shape().design().id(), files);
+	}
+
 	private static List<BundleFile> folder(Cluster cluster, List<BundleFile> more) {
 		List<BundleFile> files = new ArrayList<>(more);
 		files.add(GitIgnore.file());
@@ -56,7 +71,7 @@ public final class Bundles {
 
 	private static List<BundleFile> configOnly(Cluster cluster) {
 		List<BundleFile> files = new ArrayList<>(
-				List.of(page(cluster, "README.md", "config_only"), page(cluster, "CONNECT.md", "connect")));
+				List.of(page(cluster, "README.md", "config_only"), page(cluster, "CONNECT.md", "connect"), runnable(cluster, "install.sh", "config_install")));
 		cluster.hosts().forEach((host) -> files.addAll(placed(host)));
 		return files;
 	}

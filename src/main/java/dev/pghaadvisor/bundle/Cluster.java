@@ -59,11 +59,26 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 				Map.of("cluster", this));
 	}
 
-	/** The commands that install config files, each with the hosts that need them. */
-	public Map<String, String> hostsByCommands() {
-		return this.hosts.stream()
-			.collect(Collectors.groupingBy(HostFiles::commands, LinkedHashMap::new,
-					Collectors.mapping(HostFiles::name, Collectors.joining(", "))));
+	/**
+	 * Renders a host's template as the body of a shell function. It only branches on
+	 * {@code $host} if the hosts differ.
+	 */
+	public String byHost(String template) {
+		Map<String, String> bodies = this.hosts.stream()
+			.collect(Collectors.groupingBy((host) -> Templates.render("bundle/" + template, Map.of("host", host)).strip(),
+					LinkedHashMap::new, Collectors.mapping((host) -> "'" + host.name() + "'", Collectors.joining(" | "))));
+		if (bodies.size() == 1 && !bodies.containsKey("")) {
+			return indented(bodies.keySet().iterator().next());
+		}
+		bodies.remove("");
+		return indented(bodies.entrySet()
+			.stream()
+			.map((body) -> body.getValue() + ")\n" + indented(body.getKey() + "\n;;") + "\n")
+			.collect(Collectors.joining("", "case $host in\n", "esac")));
+	}
+
+	private static String indented(String lines) {
+		return lines.replaceAll("(?m)^(?=.)", "\t");
 	}
 
 	public Plays plays() {

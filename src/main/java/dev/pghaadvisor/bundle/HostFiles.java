@@ -63,11 +63,6 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 		return this.files.stream().anyMatch((file) -> file.path().contains(part));
 	}
 
-	/** The commands that install this host's config files, where no script does. */
-	String commands() {
-		return Templates.render("bundle/config_host", Map.of("host", this)).strip();
-	}
-
 	public String name() {
 		return this.view.name();
 	}

@@ -51,8 +51,8 @@ final class BundleCommand implements Runnable {
 					"In a folder, secrets/ and files that you edited are never overwritten." })
 	private @Nullable Path output;
 
-	@Option(names = "--files", paramLabel = "full|configs",
-			description = { "configs leaves out the playbooks and programs.",
+	@Option(names = "--files", paramLabel = "full|configs|demo",
+			description = { "configs leaves out the playbooks and programs. demo runs the design in containers.",
 					"The default is what the output folder or the answers.yaml has." })
 	private @Nullable BundleKind files;
 
@@ -61,7 +61,8 @@ final class BundleCommand implements Runnable {
 		Path place = (this.output == null && this.file == null) ? Path.of(".") : this.output;
 		try {
 			write(new Input((this.file != null) ? this.file : Objects.requireNonNull(place).resolve(AnswersYaml.NAME)),
-					place);
+					// A demo must not replace the current folder's bundle.
+					(this.files == BundleKind.DEMO) ? this.output : place);
 		}
 		catch (SmallZip.RefusedException ex) {
 			throw Refusal.notWritten(String.valueOf(ex.getMessage()));
@@ -85,10 +86,10 @@ final class BundleCommand implements Runnable {
 						.formatted(Objects.requireNonNull(place).toAbsolutePath().normalize(),
 								Objects.requireNonNull(folder).installed().plan().inventory().cluster()));
 		}
-		Bundle bundle = new ReportWriter(advisor).bundle(advised.recommendation());
+		Bundle bundle = new ReportWriter(advisor).download(advised.recommendation(), advised.files());
 		Path target = (place != null) ? place : Path.of(bundle.name() + ".zip");
 		Path own = target.resolve(AnswersYaml.NAME);
-		boolean inPlace = Files.isRegularFile(own) && Files.exists(input.file()) && Files.isSameFile(own, input.file());
+		boolean inPlace = advised.files() != BundleKind.DEMO && Files.isRegularFile(own) && Files.exists(input.file()) && Files.isSameFile(own, input.file());
 		BundleOutput written = new BundleOutput(inPlace ? OwnAnswers.keptIn(bundle, own, plan, folder != null) : bundle,
 				target, inPlace);
 		if (this.dryRun) {
@@ -120,6 +121,9 @@ final class BundleCommand implements Runnable {
 			throws IOException {
 		BundleKind there = (place != null && Files.exists(place.resolve("SHA256SUMS"))) ? BundleOutput.kindIn(place)
 				: recorded;
+		if (this.files == BundleKind.DEMO && place != null && Files.exists(place.resolve("SHA256SUMS")) && there != BundleKind.DEMO) {
+			throw Refusal.notWritten("Nothing was written, because the demo would replace the files in " + place + ". Choose another folder.");
+		}
 		if (this.files != null && this.files != there && folder != null
 				&& !folder.installed().plan().shape().platform().enterpriseLinux()) {
 			throw Refusal.notWritten(

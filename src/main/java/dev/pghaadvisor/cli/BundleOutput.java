@@ -59,12 +59,14 @@ final class BundleOutput {
 	}
 
 	/**
-	 * Only the small zip has the cluster's firewall rules, but no script that installs
-	 * them.
+	 * Only the small zip has the cluster's firewall rules, but no script in each host's folder.
 	 */
 	static BundleKind kindIn(Path folder) throws IOException {
 		Path list = folder.resolve(SUMS);
 		String sums = Files.isRegularFile(list) ? new String(Files.readAllBytes(list), StandardCharsets.UTF_8) : "";
+		if (sums.contains("  compose.yaml\n")) {
+			return BundleKind.DEMO;
+		}
 		return (sums.contains("/firewall.nft\n") && !sums.contains("/install.sh\n")) ? BundleKind.CONFIGS
 				: BundleKind.FULL;
 	}

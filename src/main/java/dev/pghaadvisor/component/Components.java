@@ -29,7 +29,7 @@ import dev.pghaadvisor.rules.Advice;
 public final class Components {
 
 	/** Ordered from client to database. */
-	private static final List<Component> ALL = List.of(new BaseSystem(), new Tls(), new LoadBalancer(), new Haproxy(),
+	static final List<Component> ALL = List.of(new BaseSystem(), new Tls(), new LoadBalancer(), new Haproxy(),
 			new Access(), new Patroni(), new Etcd(), new EtcdYield(), new Divergence(), new StrictLimits(),
 			new Keepalived(), new Logs(), new Sandbox(), new PatroniWatchdog(), new Pooler(), new Monitoring(),
 			new Backups(), new BackupVersions(), new BackupServer(), new Reporting(), new Extensions(),

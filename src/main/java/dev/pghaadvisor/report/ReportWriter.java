@@ -9,7 +9,9 @@ import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.component.Demo;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import org.jspecify.annotations.Nullable;
 
 /** Turns recommendations into page content, documents and bundles. */
@@ -73,6 +75,12 @@ public final class ReportWriter {
 	 */
 	public Bundle bundle(Recommendation recommendation) {
 		return bundle(recommendation, null);
+	}
+
+	/** Generates the demo of a recommendation, or else its bundle. */
+	public Bundle download(Recommendation recommendation, BundleKind kind) {
+		ClusterPlan plan = recommendation.plan();
+		return (kind == BundleKind.DEMO && plan != null) ? new Demo(plan).bundle() : bundle(recommendation);
 	}
 
 	/**

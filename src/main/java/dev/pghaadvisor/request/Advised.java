@@ -11,12 +11,14 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
 import dev.pghaadvisor.advice.layout.LayoutNotices;
+import dev.pghaadvisor.component.Demo;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.inventory.WitnessBackups;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.text.Message;
 
 /**
  * The advice for a request.
@@ -82,7 +84,12 @@ public record Advised(Recommendation recommendation, List<String> notices, Bundl
 	 */
 	public Advised withFiles(Advisor advisor, BundleKind files) {
 		if (files == BundleKind.FULL) {
-			return this;
+			return new Advised(this.recommendation, this.notices, files);
+		}
+		if (files == BundleKind.DEMO) {
+			ClusterPlan plan = this.recommendation.plan();
+			return new Advised(this.recommendation, (plan == null) ? this.notices
+					: new Demo(plan).differences().stream().map(Message::english).toList(), files);
 		}
 		List<String> all = new ArrayList<>(this.notices);
 		SmallZip.of(this.recommendation).gaps().forEach((gap) -> all.add(gap.english()));

@@ -26,6 +26,8 @@ import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.text.Release;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -58,7 +60,7 @@ class SmallZipTests {
 	void theSimpleDesignHasFewFiles() {
 		Bundle bundle = WRITER.bundle(small(consult("criticality", "lab")));
 		assertThat(bundle.name()).isEqualTo("main-simple-configs");
-		assertThat(bundle.files().keySet()).hasSizeLessThanOrEqualTo(44)
+		assertThat(bundle.files().keySet()).hasSizeLessThanOrEqualTo(45)
 			.contains("README.md", "prepare.sh", "report.html", "hosts/pg3/etc/patroni/config.yml");
 		assertThat(bundle.file("hosts/pg1/etc/patroni/config.yml")
 			.text()
@@ -72,6 +74,32 @@ class SmallZipTests {
 	void theReadmeNamesItsReleaseAndMarksExampleAddresses() {
 		assertThat(WRITER.bundle(small(consult("criticality", "lab"))).file("README.md").text())
 			.contains("These addresses are examples", Release.NAME);
+	}
+
+	@Test
+	void theReadmeHasFewCommandsAndEndsWithAFailover() {
+		String readme = readme(ADVISOR.consult(Map.of("derive", "all", "backups", "own"), Map.of()));
+		long inBlocks = Pattern.compile("(?s)```sh\\n(.*?)```").matcher(readme).results().flatMap((block) -> block.group(1).lines()).count();
+		assertThat(inBlocks + readme.lines().filter((line) -> line.matches(" {4}\\w+ .*")).count()).isBetween(9L, 15L);
+		assertThat(readme.substring(readme.lastIndexOf("\n## "))).startsWith("\n## Break it and watch");
+		assertThat(readme).contains("12 GB of RAM", "`eth0`", "## Commits hang");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "aws, cross-zone", "azure, NAT gateway", "gcp, NEVER_PERSIST", "other-cloud, disable the public interface", "same-l2, option httpchk GET /primary" })
+	void theReadmeExplainsTheLoadBalancer(String network, String advice) {
+		assertThat(readme(ADVISOR.consult(Map.of("network", network, "load-balancer", "existing"), Map.of()))).contains(advice);
+	}
+
+	@Test
+	void theFilesAreCopiedWithTheHostsSshSettings() {
+		Map<String, Object> host = Map.of("name", "db", "address", "192.0.2.5", "sshAddress", "db.example.org", "sshUser", "admin", "sshPort", 2222);
+		assertThat(readme(ADVISOR.consult(Map.of("hosts", "one"), Map.of("hosts", List.of(host)))))
+			.contains("scp -rp -o Port=2222 -o User=admin install.sh hosts/db db.example.org:");
+	}
+
+	private static String readme(Recommendation full) {
+		return WRITER.bundle(small(full)).file("README.md").text();
 	}
 
 	@Test
@@ -130,7 +158,7 @@ class SmallZipTests {
 		assertThat(SmallZip.of(rhel)).isEqualTo(SmallZip.NONE);
 		Bundle bundle = WRITER.bundle(small(rhel));
 		assertThat(bundle.zip()).isEqualTo(WRITER.bundle(rhel).zip());
-		assertThat(bundle.file("README.md").text()).containsSubsequence("extras.includepkgs=etcd",
+		assertThat(bundle.file("README.md").text() + bundle.file("install.sh").text()).containsSubsequence("extras.includepkgs=etcd",
 				"--set-enabled pgdg-rhel10-extras", "dnf install -y firewalld", "enable --now firewalld",
 				"firewall-cmd");
 		assertThat(bundle.file("hosts/pg1/etc/haproxy/haproxy.cfg").text()).contains("stats socket /run/haproxy.sock ");
@@ -177,7 +205,7 @@ class SmallZipTests {
 				.map(MatchResult::group)
 				.filter((name) -> !paths.contains(name) && !ELSEWHERE.matcher(name).matches())
 				// needrestart's list is the same everywhere.
-				.filter((name) -> !(path.equals("README.md") && name.equals("pg-ha-backup")))
+				.filter((name) -> !(path.equals("install.sh") && name.equals("pg-ha-backup")))
 				.forEach((name) -> lacking.add(name + " in " + path.replaceFirst("hosts/[^/]+", ""))));
 		return lacking;
 	}

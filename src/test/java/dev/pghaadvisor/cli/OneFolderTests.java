@@ -59,6 +59,8 @@ class OneFolderTests {
 			.doesNotContain("ansible-playbook");
 		assertThat(this.folder.resolve("site.yml")).doesNotExist();
 		assertThat(run("bundle", "-o", this.folder, "--files", "full")).isOne();
+		assertThat(run("bundle", "-o", this.folder, "--files", "demo", "--not-installed")).isOne();
+		assertThat(this.printed).contains("the demo would replace");
 		assertThat(run("bundle", "-o", this.folder, "--files", "some")).isEqualTo(2);
 	}
 

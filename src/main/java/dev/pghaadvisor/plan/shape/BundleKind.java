@@ -9,6 +9,9 @@ public enum BundleKind implements Named {
 	FULL,
 
 	/** The config files, which people install by hand or with their own automation. */
-	CONFIGS
+	CONFIGS,
+
+	/** Containers for a laptop. They run the config files of a separate, smaller plan. */
+	DEMO
 
 }

@@ -107,8 +107,8 @@ class ApiController {
 					schema = @Schema(type = "string")),
 			content = @Content(mediaType = "application/zip", schema = @Schema(type = "string", format = "binary")))
 	@Parameter(name = FilesParameter.NAME, in = ParameterIn.QUERY,
-			description = "configs leaves out the playbooks and programs. Its notices name the requirements that only the full bundle meets.",
-			schema = @Schema(type = "string", allowableValues = { "full", "configs" }, defaultValue = "full"))
+			description = "configs leaves out the playbooks and programs. Its notices name the requirements that only the full bundle meets. demo runs the design in containers, and its notices say what differs.",
+			schema = @Schema(type = "string", allowableValues = { "full", "configs", "demo" }, defaultValue = "full"))
 	@PostMapping(path = "/bundle.zip",
 			consumes = { MediaType.APPLICATION_JSON_VALUE, MediaType.APPLICATION_YAML_VALUE })
 	ResponseEntity<byte[]> bundle(HttpServletRequest request) throws IOException {
@@ -122,7 +122,7 @@ class ApiController {
 		if (!recommendation.hasBundle()) {
 			throw new NoBundleException(recommendation);
 		}
-		Bundle bundle = this.writer.bundle(recommendation);
+		Bundle bundle = this.writer.download(recommendation, advised.files());
 		return ResponseEntity.ok()
 			.contentType(ZIP)
 			.header(HttpHeaders.CONTENT_DISPOSITION,

@@ -45,7 +45,7 @@ public class Downloads {
 			ErrorPages.explain("There are no files for these answers. " + recommendation.blockedBecause(), request);
 			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
 		}
-		return zip(this.writer.bundle(recommendation));
+		return zip(this.writer.download(recommendation, FilesParameter.of(request)));
 	}
 
 	public static ResponseEntity<byte[]> zip(Bundle bundle) {

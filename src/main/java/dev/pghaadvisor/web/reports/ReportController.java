@@ -10,6 +10,7 @@ import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.questionnaire.Derive;
@@ -144,7 +145,16 @@ class ReportController {
 
 	@GetMapping("/r/{token}/bundle.zip")
 	ResponseEntity<byte[]> bundle(@PathVariable String token, HttpServletRequest request) {
-		StoredFiles files = this.reports.files(FoundReport.of(this.reports.find(token)), FilesParameter.of(request));
+		StoredReport report = FoundReport.of(this.reports.find(token));
+		if (FilesParameter.of(request) == BundleKind.DEMO) {
+			// Demos aren't stored.
+			Map<String, String> query = new LinkedHashMap<>(report.view().withSize(answers(report)));
+			query.put(FilesParameter.NAME, BundleKind.DEMO.id());
+			return ResponseEntity.status(HttpStatus.SEE_OTHER)
+				.header(HttpHeaders.LOCATION, GivenAnswers.link("/advice/bundle.zip", query))
+				.build();
+		}
+		StoredFiles files = this.reports.files(report, FilesParameter.of(request));
 		if (files.isEmpty()) {
 			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
 		}

@@ -16,8 +16,8 @@ public final class FilesParameter {
 
 	public static final String NAME = "files";
 
-	public static final InputError INVALID = new InputError(NAME, "Set files to full or configs.",
-			List.of(BundleKind.FULL.id(), BundleKind.CONFIGS.id()));
+	public static final InputError INVALID = new InputError(NAME, "Set files to full, configs or demo.",
+			List.of(BundleKind.FULL.id(), BundleKind.CONFIGS.id(), BundleKind.DEMO.id()));
 
 	private FilesParameter() {
 	}

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.web.wizard;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.web.files.Downloads;
 import dev.pghaadvisor.web.files.FileLinks;
@@ -9,6 +10,7 @@ import dev.pghaadvisor.web.input.AssumptionForm;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.GivenAnswers;
+import dev.pghaadvisor.web.server.FilesParameter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
@@ -78,7 +80,9 @@ class HostsController {
 	Object zip(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletRequest request,
 			HttpServletResponse response) {
 		Draft draft = this.drafts.ofForm(form);
-		return hasFiles(draft) ? this.downloads.zip(draft.recommendation(), request)
+		// The demo has its own addresses, so the form can be incomplete.
+		boolean demo = FilesParameter.of(request) == BundleKind.DEMO && draft.given().replaced().isEmpty();
+		return (demo || hasFiles(draft)) ? this.downloads.zip(draft.recommendation(), request)
 				: this.page.refuse(draft, model, response);
 	}
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.component.Demo;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.web.files.MainConfig;
 import dev.pghaadvisor.web.input.Draft;
@@ -66,6 +67,7 @@ public class HostsPage {
 		model.addAttribute("form", form(draft, plan, submitted));
 		model.addAttribute("configs", draft.errors().isEmpty() ? MainConfig.of(plan) : List.of());
 		model.addAttribute("smallZip", SmallZip.of(draft.recommendation()));
+		model.addAttribute("demo", new Demo(plan));
 		model.addAttribute("playbooks", plan.shape().platform().installed());
 		return "hosts";
 	}

@@ -86,6 +86,17 @@ final class Buildah {
 		run("commit", "--quiet", "--rm", container, BASE);
 	}
 
+	/** Makes a tar file of packages the base image's only apt source. */
+	void offerOnly(Path packages) {
+		String container = run("from", "--pull=never", BASE).strip();
+		this.enclosure.script("""
+				mkdir "$1/srv/packages"
+				tar -xf "$2" -C "$1/srv/packages"
+				echo 'deb [trusted=yes] file:/srv/packages ./' >"$1/etc/apt/sources.list"
+				""", run("mount", container).strip(), packages.toString());
+		run("commit", "--quiet", "--rm", container, BASE);
+	}
+
 	/** Builds a folder's Dockerfile as a new user would, without external images. */
 	Output build(Path folder, String tag) {
 		List<String> words = new ArrayList<>(List.of("build", "--isolation", "chroot", "--pull=never", "--layers",
@@ -120,7 +131,7 @@ final class Buildah {
 		return Command.of(words)
 			.after(Stream
 				.of("nsenter", "-t", this.enclosure.pid() + "", "-m", "-p", "-i", "--", "buildah", "--log-level",
-						"error", "--root", storage + "/root", "--runroot", storage + "/run", "--storage-driver",
+						"error", "--root", storage + "/root", "--runroot", "/run/images", "--storage-driver",
 						"overlay")
 				.toList())
 			// Build caches are stored here so that they persist.

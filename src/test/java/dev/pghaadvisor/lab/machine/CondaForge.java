@@ -7,13 +7,13 @@ import dev.pghaadvisor.support.Cache;
 import dev.pghaadvisor.support.Command;
 
 /** Installs programs that Debian doesn't offer into the cache. */
-final class CondaForge {
+public final class CondaForge {
 
 	private CondaForge() {
 	}
 
 	/** Returns the environment that has these packages. */
-	static Path install(String... packages) {
+	public static Path install(String... packages) {
 		return Cache.ofThisUser()
 			.folder(String.join("-", packages).replace('=', '-'),
 					(folder) -> Command.of(packages)

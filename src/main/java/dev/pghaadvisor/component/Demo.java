@@ -1,0 +1,75 @@
+package dev.pghaadvisor.component;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import dev.pghaadvisor.bundle.Bundle;
+import dev.pghaadvisor.bundle.Bundles;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.settings.PostgresSettings;
+import dev.pghaadvisor.plan.shape.AddOns;
+import dev.pghaadvisor.plan.shape.BundleKind;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Standby;
+import dev.pghaadvisor.text.Message;
+
+/**
+ * The cluster that comes closest to a real one, and runs in containers on a laptop.
+ *
+ * @param real the recommended cluster
+ */
+public record Demo(ClusterPlan real) {
+
+	private static final Platform PLATFORM = Platform.DEBIAN_13.with(BundleKind.CONFIGS);
+
+	private static final Map<String, String> SETTINGS = Map.of("watchdog", "none", "standby", "none", "import-method",
+			"none", "preload", "off", "max-connections", "100", "backup-repository", "none", "pool-mode", "none");
+
+	private static final Map<String, Integer> HARDWARE = Map.of("databaseMemoryGb", 1, "databaseCores", 2, "walDiskGb", 4);
+
+	public ClusterPlan plan() {
+		Shape shape = new Shape(nodes(), ClientAccess.KEEPALIVED, PLATFORM, Placement.TOGETHER, new AddOns(
+				AddOns.Pooler.NONE, AddOns.Backups.NONE, false, this.real.shape().addOns().reporting()));
+		return Components.plan(this.real.advice().overriding(SETTINGS, "The demo runs on a laptop."), shape,
+				Inventory.parse(shape, HARDWARE));
+	}
+
+	private Nodes nodes() {
+		Shape shape = this.real.shape();
+		if (shape.single()) {
+			return Footprint.SIMPLE_2W.nodes();
+		}
+		return shape.hasExistingEtcd() ? shape.nodes().plus(3, Role.ETCD) : shape.nodes();
+	}
+
+	/** What this demo can't show, besides what no demo has. */
+	public List<Message> differences() {
+		Shape shape = this.real.shape();
+		Map<String, Boolean> differs = new LinkedHashMap<>();
+		differs.put("single", shape.single());
+		differs.put("etcd", !shape.single() && shape.hasExistingEtcd());
+		differs.put("entry", !shape.single() && shape.entry() != ClientAccess.KEEPALIVED);
+		differs.put("sites", shape.placement() != Placement.TOGETHER
+				|| this.real.advice().settings().value(Standby.CHOICE) == Standby.SITE);
+		differs.put("pooler", shape.addOns().pooled());
+		differs.put("platform", !shape.platform().id().equals(PLATFORM.id()));
+		differs.put("extensions", this.real.advice().settings().value(PostgresSettings.PRELOAD)
+				|| !this.real.inventory().ownSettings().isEmpty());
+		return differs.keySet().stream().filter((key) -> differs.getOrDefault(key, false))
+			.map((key) -> Message.of("demo.differs." + key))
+			.toList();
+	}
+
+	public Bundle bundle() {
+		return Bundles.demo(plan(), Components.ALL, differences());
+	}
+
+}

@@ -1,0 +1,28 @@
+@param dev.pghaadvisor.bundle.HostFiles host
+!{var platform = host.view().platform();}
+@if(platform.enterpriseLinux())
+dnf install -y ${String.join(" ", host.packages())}
+@if(host.postgresql())
+systemctl mask postgresql-${platform.postgresql()}.service
+@endif
+@else
+!{var started = host.view().roles().stream().filter((role) -> role.matches("etcd|haproxy|pgbouncer")).toList();}
+!{var held = host.packages().stream().filter((name) -> name.matches("patroni|postgresql-[0-9].*|timescaledb-.*|etcd-server|haproxy|keepalived|pgbouncer|pgbackrest")).toList();}
+export DEBIAN_FRONTEND=noninteractive
+@if(host.postgresql())
+# Patroni creates and starts the database.
+mkdir -p /etc/postgresql-common/createcluster.d
+echo 'create_main_cluster = false' >/etc/postgresql-common/createcluster.d/pg-ha.conf
+systemctl mask postgresql@.service
+@endif
+# Completes an interrupted run.
+dpkg --configure -a || true
+apt-get update
+apt-get install -y --fix-broken --no-install-recommends ${String.join(" ", host.packages())}
+# Automatic updates would restart all hosts at about the same time.
+apt-mark hold ${String.join(" ", held)}
+@if(!started.isEmpty() || host.packages().contains("pgbackrest"))
+# The packages start these services with their default settings.
+systemctl disable --now ${(String.join(" ", started) + (host.packages().contains("pgbackrest") ? " pgbackrest" : "")).strip()}
+@endif
+@endif

@@ -3,6 +3,7 @@
 import argparse
 import contextlib
 import random
+import re
 import resource
 import statistics
 import subprocess
@@ -88,7 +89,7 @@ def requests(jars: list[Path], count: int, warm_up: int, port: int, samples: Sam
 
 
 def table(jars: list[Path], samples: Samples) -> Iterator[str]:
-    columns = [jar.name for jar in jars] + (["ratio"] if len(jars) == 2 else [])
+    columns = [jar.stem for jar in jars] + (["ratio"] if len(jars) == 2 else [])
     yield "| | " + " | ".join(columns) + " |"
     yield "|---|" + "---:|" * len(columns)
     for row, by_jar in samples.items():
@@ -104,12 +105,19 @@ def main() -> None:
     parser.add_argument("--requests", type=int, default=50, help="ordinary and hard requests of each kind")
     parser.add_argument("--warm-up", type=int, default=20, help="requests of each kind before those")
     parser.add_argument("--port", type=int, default=18098, help="the first of one port for each jar")
+    parser.add_argument("--publish", type=Path, help="a Markdown page whose table of results is replaced")
     options = parser.parse_args()
     samples: Samples = defaultdict(lambda: defaultdict(list))
     starts(options.jars, options.starts, options.port, samples)
     if options.requests:
         requests(options.jars, options.requests, options.warm_up, options.port, samples)
-    print(*table(options.jars, samples), sep="\n")
+    results = "".join(f"{row}\n" for row in table(options.jars, samples))
+    print(results, end="")
+    if options.publish:
+        page, found = re.subn(r"(?m)^\| \| .*\n(\|.*\n)+", results, options.publish.read_text(encoding="utf-8"))
+        if found != 1:
+            raise SystemExit(f"{options.publish} must have one table whose first cell is empty")
+        options.publish.write_text(page, encoding="utf-8")
 
 
 if __name__ == "__main__":

@@ -91,3 +91,21 @@ Neither command changes the source. If you use it again after a cutover has clos
 
     SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE starts_with(slot_name, 'pg_ha_import');
     DROP PUBLICATION IF EXISTS pg_ha_import;
+
+## Roles
+
+- **`importedRoles`** lets the source's roles in, also through PgBouncer. Their `pg_hba` lines use `md5`, which means SCRAM unless the role still has an MD5 password. PgBouncer accepts no role with `SUPERUSER` or `REPLICATION`.
+- **Logins are checked** against `pg_hba.conf`, the application subnets and the stored passwords, for the sessions seen at the start of the copy and at the cutover. Without any session, at least one of the source's ordinary roles must be admitted. Each role under `importedRoles` needs a password. No login is attempted. `-e ignore_logins=yes` overrides a refusal.
+- **A provider's roles lose their attributes and memberships** in a dump or logical copy. So do all superusers, unless the import logs in as one.
+- **The cluster's own roles keep their names.** If the source has a role with the application user's name and another password, the check refuses. Choose another `applicationUser` before you install, or give the source's role the cluster's password.
+
+## What the check refuses
+
+| methods | refused |
+|---|---|
+| all | users who couldn't log in, prepared transactions that stay open, a lower `max_prepared_transactions`, and roles that would gain rights |
+| physical | extension versions or libraries that a host lacks, unlogged sequences, another block or WAL segment size, and a first superuser that isn't `postgres` |
+| logical | generated columns in a replica identity, `REPLICA IDENTITY FULL` with a type such as `json`, `ALWAYS` and `REPLICA` triggers, `NOT VALID` constraints that old rows might violate, and a login that can't replicate or publish |
+| logical and dump | functions that need a `search_path` in indexes, constraints, generated columns or materialized views. Also rows that the login can't read, parts of extensions that pg_dump leaves out, newer extensions than the hosts have, TimescaleDB, and event triggers that the import can't keep from firing |
+
+Both streaming methods also refuse unlogged tables with rows, and a source without `max_slot_wal_keep_size`, whose disk an abandoned copy could fill. A dump or logical copy refuses data in the database `postgres`, your own templates, and databases that allow no connections.

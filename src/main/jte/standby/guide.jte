@@ -131,3 +131,12 @@ For the daily check, run `status.yml` in both folders, whichever site leads. Run
 - **A major upgrade** only covers the leading site, and the standby stops following. The same applies to a rollback. Afterwards, run `ansible-playbook site.yml -e rejoin=copy` in the standby's folder of the same bundle. That puts the old data aside and copies the leading site.${cluster.addOns().backedUp() ? " The standby's repository gets the new version at its next promotion. If the repository is down then, repeat `promote.yml` once it is back." : ""}
 
 Logical slots don't follow a switch. While the standby doesn't answer, a failover inside the leading site takes 1.5 s longer.
+
+## What each option does
+
+| `promote.yml` | does | refuses |
+|---|---|---|
+| `to=second` | stops the leader cleanly, waits until the standby has replayed its shutdown checkpoint, promotes it and lets the old site follow | if the standby doesn't stream, or lags by over 64 MB |
+| `fenced=yes` | shows the age of the standby's data, and promotes it without the other site | while SSH, Patroni or PostgreSQL shows that the other site accepts writes |
+| `rejoin=rewind` | lets a lost site follow again, and discards the commits that only it has | unless `to=` names the leading site, that site was promoted last, and both have the same system identifier |
+| `rejoin=copy` | puts that site's data aside, and copies the leading site | unless `to=` names the leading site |

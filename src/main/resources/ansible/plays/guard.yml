@@ -1,4 +1,15 @@
 # Every playbook starts with this play, and names itself in pg_ha_playbook. operation_plan.py has the rules.
+# While another operation is unfinished:
+# - promote.yml -e fenced=yes: doesn't read the record
+# - status.yml, verify.yml, rehearse.yml, cancel-restore.yml: runs, and names the operation
+# - restore.yml: refuses during an import that can still be ended, and while hosts have half an upgrade or password
+#   change
+# - recover.yml: refuses while a restore or upgrade replaces the data
+# - site.yml, replace.yml: runs if that is harmless, because the operation might need a repair. That covers an update,
+#   a rejoin, a logical or dump import, a change of hosts that has lost a host or the leader, and the last steps of a
+#   restore or upgrade. During an import, it stops before a switchover.
+# - reshape.yml: refuses, except during an update, so that a dead host can leave
+# - all others: refuse
 # With any_errors_fatal, Ansible would end the playbook at an unreachable host, even if that is ignored.
 - name: Look for unfinished operations
   # A backup host has no record, unless it is also an etcd member.

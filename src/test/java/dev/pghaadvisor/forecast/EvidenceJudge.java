@@ -45,7 +45,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 	private static final int ENOUGH_RUNS = 3;
 
 	/** Combined write rate of the lab's clients. */
-	private static final int WRITES_PER_SECOND = 40;
+	private static final int WRITES_PER_SECOND = 24;
 
 	/**
 	 * A host can keep the VIP while it is isolated or paused. A host also keeps the VIP

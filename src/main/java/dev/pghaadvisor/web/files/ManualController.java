@@ -2,6 +2,9 @@ package dev.pghaadvisor.web.files;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 import org.commonmark.node.Link;
 
@@ -21,10 +24,20 @@ import org.springframework.web.server.ResponseStatusException;
 @Controller
 class ManualController {
 
+	private static final List<String> PAGES = List.of("guide", "simple-or-full", "operate", "reference", "review", "run",
+			"limits", "forecast", "decisions", "upgrade", "contributing");
+
 	@GetMapping("/manual/{name:[a-z-]+[.]md}")
 	String page(@PathVariable String name, Model model) throws IOException {
 		model.addAttribute("prose",
 				MarkdownPage.html(found(name).getContentAsString(StandardCharsets.UTF_8), ManualController::unlink));
+		Map<String, String> titles = new LinkedHashMap<>();
+		for (String page : PAGES) {
+			String text = found(page + ".md").getContentAsString(StandardCharsets.UTF_8);
+			titles.put(page + ".md", text.substring("# ".length(), text.indexOf('\n')).strip());
+		}
+		model.addAttribute("titles", titles);
+		model.addAttribute("shown", name);
 		return "manual";
 	}
 

@@ -16,10 +16,10 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 final class ReplacedDrills {
 
 	/**
-	 * On the same day, a busy database counts as newer than an idle one, and TLS as newer
-	 * than none.
+	 * On the same day, later formulas count as newer, then a busy database, and then TLS.
 	 */
 	private static final Comparator<Evidence> AGE = Comparator.comparing(Evidence::recorded)
+		.thenComparing(Evidence::model, Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder()))
 		.thenComparing((evidence) -> !evidence.load().isEmpty())
 		.thenComparing((evidence) -> !"plain".equals(evidence.options().get("encryption")));
 

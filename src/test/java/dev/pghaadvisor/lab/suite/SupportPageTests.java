@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
+import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.support.PublishedTable;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
@@ -28,7 +30,7 @@ class SupportPageTests {
 				+ "|---".repeat(PLATFORMS.size() + 2) + "|\n");
 		operations().forEach((operation, steps) -> {
 			table.append("| ").append(operation);
-			PLATFORMS.forEach((platform) -> table.append(" | ").append(cell(runs, steps, platform)));
+			PLATFORMS.forEach((platform) -> table.append(" | ").append(cell(runs, steps, platform).orElse(wasInstalled(operation, platform) ? "tested" : "generated")));
 			table.append(operation.matches(WITHOUT_PLAYBOOKS) ? " | generated |\n" : " | unavailable |\n");
 		});
 		PublishedTable.compare(Path.of("docs/limits.md"), table.toString());
@@ -46,15 +48,21 @@ class SupportPageTests {
 		return new Yaml().load(Files.readString(Path.of("src/test/resources/support.yaml")));
 	}
 
-	private static String cell(List<Run> runs, List<String> steps, String platform) {
+	/** Each recording on the Evidence page began with an installation. */
+	private static boolean wasInstalled(String operation, String platform) {
+		return Measurements.bundled().files().values().stream()
+			.anyMatch((one) -> one.shape().platform().title().startsWith(platform)
+					&& operation.equals("Install the " + one.design() + " design"));
+	}
+
+	private static Optional<String> cell(List<Run> runs, List<String> steps, String platform) {
 		return runs.stream()
 			.filter((run) -> run.versions().stream().anyMatch((version) -> version.startsWith(platform)))
 			.flatMap((run) -> run.steps()
 				.stream()
 				.filter((step) -> steps.contains(run.suite() + "/" + step.name()))
 				.map((step) -> step.passed() ? "tested" : "**failed**"))
-			.reduce((older, newer) -> newer)
-			.orElse("generated");
+			.reduce((older, newer) -> newer);
 	}
 
 }

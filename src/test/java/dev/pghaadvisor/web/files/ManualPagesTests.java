@@ -38,7 +38,7 @@ class ManualPagesTests {
 		for (Path page : pages()) {
 			words += Files.readString(page).split("\\s+").length;
 		}
-		assertThat(words).isBetween(1000L, 18_000L);
+		assertThat(words).isBetween(1000L, 16_000L);
 	}
 
 	@Test
@@ -70,6 +70,12 @@ class ManualPagesTests {
 		assertThat(this.mvc.get().uri("/manual/images/advice.png")).hasStatusOk().hasContentType("image/png");
 		assertThat(this.mvc.get().uri("/manual/limits.md")).bodyText().contains("The records").doesNotContain("../src");
 		assertThat(this.mvc.get().uri("/manual/missing.md")).hasStatus(404);
+	}
+
+	@Test
+	void theContentsListEveryPage() throws IOException {
+		assertThat(this.mvc.get().uri("/manual/upgrade.md")).bodyText()
+			.contains(pages().stream().skip(1).map((page) -> "href=\"/manual/" + page.getFileName()).toList());
 	}
 
 }

@@ -6,7 +6,7 @@
 await patroni ${view.curlToPatroni()} -fsS -m 5 -o /dev/null "${view.urls().patroni("$address")}/read-only"
 @if(view.addOns().pooled())
 # The leader creates PgBouncer's role.
-${replica}su - postgres -c 'psql -XAtc "\dn pooler_auth" | grep -q . || psql -X -v ON_ERROR_STOP=1 -f /etc/patroni/pooler.sql'
+${replica}await patroni su - postgres -c 'psql -XAtc "\dn pooler_auth" | grep -q . || psql -X -v ON_ERROR_STOP=1 -f /etc/patroni/pooler.sql'
 systemctl enable --now pgbouncer pg-ha-pooler.path
 @endif
 @endif
@@ -18,5 +18,6 @@ systemctl -q is-enabled pg-ha-backup.timer || timeout 1800 systemctl start pg-ha
 systemctl enable --now pg-ha-backup.timer
 @endif
 @if(host.postgresql())
-timeout 60 sh -ac '${view.etcd().existing() ? ". /etc/patroni/etcd/environment; " : ""}patronictl -c ${view.platform().paths().patroni()} list'
+!{var list = "patronictl -c " + view.platform().paths().patroni() + " list";}
+timeout 60 ${view.etcd().existing() ? "sh -ac '. /etc/patroni/etcd/environment; " + list + "'" : list}
 @endif

@@ -6,7 +6,7 @@ The timers, health checks, TLS and replication are the same${cluster.addOns().po
 
 | the full bundle adds | without it |
 |---|---|
-| playbooks that check, change, update${cluster.addOns().backedUp() ? ", restore" : ""} and upgrade the cluster | You do that by hand, and nothing checks the hosts before you install. |
+| playbooks that check, change, update${cluster.addOns().backedUp() ? ", restore" : ""} and upgrade the cluster | You do that by hand, and nothing checks the packages' versions. |
 @if(!cluster.single() && cluster.etcdOnDatabaseHosts() && cluster.platform().etcdApi() == Platform.EtcdApi.V3)
 | a timer that keeps etcd's leader off PostgreSQL's leader | A failover takes several seconds longer if both leaders fail together. |
 @endif

@@ -52,6 +52,7 @@ services:
       ${scenario.name()}: ${Math.round(cluster.forecast(scenario).expected())} ${(long) Math.ceil(cluster.forecast(scenario).worst())}
       @endfor
     ports: ["127.0.0.1:15432:${cluster.writePort()}"${read == null ? "" : ", \"127.0.0.1:15433:" + read.port() + "\""}]
+    stop_grace_period: 10s
     ulimits: *limits
     networks: {lan: {ipv4_address: 192.0.2.200}}
     volumes: [".:/demo:ro,z", "shared:/shared:ro"]

@@ -48,13 +48,16 @@ public final class Bundles {
 	/** Wraps a plan's config files and their install script in containers. */
 	public static Bundle demo(ClusterPlan plan, List<Component> components, List<Message> differences) {
 		Cluster cluster = Cluster.of(plan, components);
-		List<BundleFile> files = new ArrayList<>(List.of(runnable(cluster, "prepare.sh", "prepare"),
-				runnable(cluster, "install.sh", "config_install"), runnable(cluster, "host.sh", "demo_host"),
-				plain(cluster, "Dockerfile", "demo_image"), BundleFile.plain("watch.py", Programs.standalone("demo_watch"))));
+		List<BundleFile> files = new ArrayList<>(
+				List.of(runnable(cluster, "prepare.sh", "prepare"), runnable(cluster, "install.sh", "config_install"),
+						runnable(cluster, "host.sh", "demo_host"), plain(cluster, "Dockerfile", "demo_image"),
+						BundleFile.plain("watch.py", Programs.standalone("demo_watch"))));
 		cluster.hosts().forEach((host) -> files.addAll(placed(host)));
 		String id = Sha256.hex(checksums(files).getBytes(StandardCharsets.UTF_8)).substring(0, 6);
-		files.add(BundleFile.plain("compose.yaml", Templates.render("bundle/demo_compose", Map.of("cluster", cluster, "id", id))));
-		files.add(BundleFile.plain("README.md", Templates.render("bundle/demo_readme", Map.of("cluster", cluster, "differences", differences))));
+		files.add(BundleFile.plain("compose.yaml",
+				Templates.render("bundle/demo_compose", Map.of("cluster", cluster, "id", id))));
+		files.add(BundleFile.plain("README.md",
+				Templates.render("bundle/demo_readme", Map.of("cluster", cluster, "differences", differences))));
 		files.add(BundleFile.plain("SHA256SUMS", checksums(files)));
 		return new Bundle("demo-" + plan.shape().design().id(), files);
 	}
@@ -70,8 +73,8 @@ public final class Bundles {
 	}
 
 	private static List<BundleFile> configOnly(Cluster cluster) {
-		List<BundleFile> files = new ArrayList<>(
-				List.of(page(cluster, "README.md", "config_only"), page(cluster, "CONNECT.md", "connect"), runnable(cluster, "install.sh", "config_install")));
+		List<BundleFile> files = new ArrayList<>(List.of(page(cluster, "README.md", "config_only"),
+				page(cluster, "CONNECT.md", "connect"), runnable(cluster, "install.sh", "config_install")));
 		cluster.hosts().forEach((host) -> files.addAll(placed(host)));
 		return files;
 	}

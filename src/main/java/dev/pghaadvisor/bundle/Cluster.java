@@ -65,8 +65,9 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 	 */
 	public String byHost(String template) {
 		Map<String, String> bodies = this.hosts.stream()
-			.collect(Collectors.groupingBy((host) -> Templates.render("bundle/" + template, Map.of("host", host)).strip(),
-					LinkedHashMap::new, Collectors.mapping((host) -> "'" + host.name() + "'", Collectors.joining(" | "))));
+			.collect(Collectors.groupingBy(
+					(host) -> Templates.render("bundle/" + template, Map.of("host", host)).strip(), LinkedHashMap::new,
+					Collectors.mapping((host) -> "'" + host.name() + "'", Collectors.joining(" | "))));
 		if (bodies.size() == 1 && !bodies.containsKey("")) {
 			return indented(bodies.keySet().iterator().next());
 		}

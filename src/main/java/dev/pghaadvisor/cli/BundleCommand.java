@@ -89,7 +89,8 @@ final class BundleCommand implements Runnable {
 		Bundle bundle = new ReportWriter(advisor).download(advised.recommendation(), advised.files());
 		Path target = (place != null) ? place : Path.of(bundle.name() + ".zip");
 		Path own = target.resolve(AnswersYaml.NAME);
-		boolean inPlace = advised.files() != BundleKind.DEMO && Files.isRegularFile(own) && Files.exists(input.file()) && Files.isSameFile(own, input.file());
+		boolean inPlace = advised.files() != BundleKind.DEMO && Files.isRegularFile(own) && Files.exists(input.file())
+				&& Files.isSameFile(own, input.file());
 		BundleOutput written = new BundleOutput(inPlace ? OwnAnswers.keptIn(bundle, own, plan, folder != null) : bundle,
 				target, inPlace);
 		if (this.dryRun) {
@@ -121,8 +122,10 @@ final class BundleCommand implements Runnable {
 			throws IOException {
 		BundleKind there = (place != null && Files.exists(place.resolve("SHA256SUMS"))) ? BundleOutput.kindIn(place)
 				: recorded;
-		if (this.files == BundleKind.DEMO && place != null && Files.exists(place.resolve("SHA256SUMS")) && there != BundleKind.DEMO) {
-			throw Refusal.notWritten("Nothing was written, because the demo would replace the files in " + place + ". Choose another folder.");
+		if (this.files == BundleKind.DEMO && place != null && Files.exists(place.resolve("SHA256SUMS"))
+				&& there != BundleKind.DEMO) {
+			throw Refusal.notWritten("Nothing was written, because the demo would replace the files in " + place
+					+ ". Choose another folder.");
 		}
 		if (this.files != null && this.files != there && folder != null
 				&& !folder.installed().plan().shape().platform().enterpriseLinux()) {

@@ -59,7 +59,8 @@ final class BundleOutput {
 	}
 
 	/**
-	 * Only the small zip has the cluster's firewall rules, but no script in each host's folder.
+	 * Only the small zip has the cluster's firewall rules, but no script in each host's
+	 * folder.
 	 */
 	static BundleKind kindIn(Path folder) throws IOException {
 		Path list = folder.resolve(SUMS);

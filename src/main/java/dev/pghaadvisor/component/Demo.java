@@ -33,11 +33,12 @@ public record Demo(ClusterPlan real) {
 	private static final Map<String, String> SETTINGS = Map.of("watchdog", "none", "standby", "none", "import-method",
 			"none", "preload", "off", "max-connections", "100", "backup-repository", "none", "pool-mode", "none");
 
-	private static final Map<String, Integer> HARDWARE = Map.of("databaseMemoryGb", 1, "databaseCores", 2, "walDiskGb", 4);
+	private static final Map<String, Integer> HARDWARE = Map.of("databaseMemoryGb", 1, "databaseCores", 2, "walDiskGb",
+			4);
 
 	public ClusterPlan plan() {
-		Shape shape = new Shape(nodes(), ClientAccess.KEEPALIVED, PLATFORM, Placement.TOGETHER, new AddOns(
-				AddOns.Pooler.NONE, AddOns.Backups.NONE, false, this.real.shape().addOns().reporting()));
+		Shape shape = new Shape(nodes(), ClientAccess.KEEPALIVED, PLATFORM, Placement.TOGETHER,
+				new AddOns(AddOns.Pooler.NONE, AddOns.Backups.NONE, false, this.real.shape().addOns().reporting()));
 		return Components.plan(this.real.advice().overriding(SETTINGS, "The demo runs on a laptop."), shape,
 				Inventory.parse(shape, HARDWARE));
 	}
@@ -63,7 +64,9 @@ public record Demo(ClusterPlan real) {
 		differs.put("platform", !shape.platform().id().equals(PLATFORM.id()));
 		differs.put("extensions", this.real.advice().settings().value(PostgresSettings.PRELOAD)
 				|| !this.real.inventory().ownSettings().isEmpty());
-		return differs.keySet().stream().filter((key) -> differs.getOrDefault(key, false))
+		return differs.keySet()
+			.stream()
+			.filter((key) -> differs.getOrDefault(key, false))
 			.map((key) -> Message.of("demo.differs." + key))
 			.toList();
 	}

@@ -29,27 +29,36 @@ class DemoTests {
 	@Test
 	@Exhaustive
 	void everyClusterHasADemoThatNamesWhatDiffers() {
-		assertThat(Pairwise.of(Reviews.ADVISOR.questionnaire()).stream()
+		assertThat(Pairwise.of(Reviews.ADVISOR.questionnaire())
+			.stream()
 			.map((answers) -> Reviews.ADVISOR.evaluate(answers, Map.of()).plan())
 			.filter(Objects::nonNull)
-			.peek((plan) -> compare(new Demo(plan))).toList().size()).isGreaterThan(20);
+			.peek((plan) -> compare(new Demo(plan)))
+			.toList()
+			.size()).isGreaterThan(20);
 	}
 
 	private static void compare(Demo demo) {
 		ClusterPlan plan = demo.plan();
 		ClusterPlan real = demo.real();
-		List<String> differs = demo.differences().stream().map((one) -> one.key().replace("demo.differs.", "")).toList();
+		List<String> differs = demo.differences()
+			.stream()
+			.map((one) -> one.key().replace("demo.differs.", ""))
+			.toList();
 		assertThat(plan.shape().design()).isEqualTo(real.shape().design());
 		assertThat(plan.patroni()).isEqualTo(real.patroni());
 		assertThat(plan.synchronous()).isEqualTo(real.synchronous());
-		assertThat(plan.shape().nodes().equals(real.shape().nodes())).isNotEqualTo(differs.contains("single") || differs.contains("etcd"));
+		assertThat(plan.shape().nodes().equals(real.shape().nodes()))
+			.isNotEqualTo(differs.contains("single") || differs.contains("etcd"));
 		assertThat(plan.watchdog()).isEqualTo(Watchdog.NONE);
 		Bundle bundle = demo.bundle();
 		Map<String, Map<String, Map<String, ?>>> compose = new Yaml().load(bundle.file("compose.yaml").text());
 		assertThat(compose.get("services")).hasSize(plan.hosts().size() + 1);
-		plan.hosts().forEach((host) -> assertThat(compose.get("services").get(host.name().value()).get("networks"))
-			.hasToString("{lan={ipv4_address=" + host.address() + "}}"));
-		assertThat(bundle.file("hosts/pg1/etc/patroni/config.yml").text().replaceAll("#.*", "")).doesNotContain("pgbackrest", "standby_cluster:");
+		plan.hosts()
+			.forEach((host) -> assertThat(compose.get("services").get(host.name().value()).get("networks"))
+				.hasToString("{lan={ipv4_address=" + host.address() + "}}"));
+		assertThat(bundle.file("hosts/pg1/etc/patroni/config.yml").text().replaceAll("#.*", ""))
+			.doesNotContain("pgbackrest", "standby_cluster:");
 		assertThat(bundle.file("README.md").text().lines()).hasSizeLessThan(36);
 	}
 

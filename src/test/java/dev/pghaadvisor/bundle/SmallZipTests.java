@@ -79,21 +79,28 @@ class SmallZipTests {
 	@Test
 	void theReadmeHasFewCommandsAndEndsWithAFailover() {
 		String readme = readme(ADVISOR.consult(Map.of("derive", "all", "backups", "own"), Map.of()));
-		long inBlocks = Pattern.compile("(?s)```sh\\n(.*?)```").matcher(readme).results().flatMap((block) -> block.group(1).lines()).count();
+		long inBlocks = Pattern.compile("(?s)```sh\\n(.*?)```")
+			.matcher(readme)
+			.results()
+			.flatMap((block) -> block.group(1).lines())
+			.count();
 		assertThat(inBlocks + readme.lines().filter((line) -> line.matches(" {4}\\w+ .*")).count()).isBetween(9L, 15L);
 		assertThat(readme.substring(readme.lastIndexOf("\n## "))).startsWith("\n## Break it and watch");
 		assertThat(readme).contains("12 GB of RAM", "`eth0`", "## Commits hang");
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "aws, cross-zone", "azure, NAT gateway", "gcp, NEVER_PERSIST", "other-cloud, disable the public interface", "same-l2, option httpchk GET /primary" })
+	@CsvSource({ "aws, cross-zone", "azure, NAT gateway", "gcp, NEVER_PERSIST",
+			"other-cloud, disable the public interface", "same-l2, option httpchk GET /primary" })
 	void theReadmeExplainsTheLoadBalancer(String network, String advice) {
-		assertThat(readme(ADVISOR.consult(Map.of("network", network, "load-balancer", "existing"), Map.of()))).contains(advice);
+		assertThat(readme(ADVISOR.consult(Map.of("network", network, "load-balancer", "existing"), Map.of())))
+			.contains(advice);
 	}
 
 	@Test
 	void theFilesAreCopiedWithTheHostsSshSettings() {
-		Map<String, Object> host = Map.of("name", "db", "address", "192.0.2.5", "sshAddress", "db.example.org", "sshUser", "admin", "sshPort", 2222);
+		Map<String, Object> host = Map.of("name", "db", "address", "192.0.2.5", "sshAddress", "db.example.org",
+				"sshUser", "admin", "sshPort", 2222);
 		assertThat(readme(ADVISOR.consult(Map.of("hosts", "one"), Map.of("hosts", List.of(host)))))
 			.contains("scp -rp -o Port=2222 -o User=admin install.sh hosts/db db.example.org:");
 	}
@@ -158,9 +165,9 @@ class SmallZipTests {
 		assertThat(SmallZip.of(rhel)).isEqualTo(SmallZip.NONE);
 		Bundle bundle = WRITER.bundle(small(rhel));
 		assertThat(bundle.zip()).isEqualTo(WRITER.bundle(rhel).zip());
-		assertThat(bundle.file("README.md").text() + bundle.file("install.sh").text()).containsSubsequence("extras.includepkgs=etcd",
-				"--set-enabled pgdg-rhel10-extras", "dnf install -y firewalld", "enable --now firewalld",
-				"firewall-cmd");
+		assertThat(bundle.file("README.md").text() + bundle.file("install.sh").text()).containsSubsequence(
+				"extras.includepkgs=etcd", "--set-enabled pgdg-rhel10-extras", "dnf install -y firewalld",
+				"enable --now firewalld", "firewall-cmd");
 		assertThat(bundle.file("hosts/pg1/etc/haproxy/haproxy.cfg").text()).contains("stats socket /run/haproxy.sock ");
 		assertThat(WRITER.bundle(ADVISOR.consult(Map.of("platform", "rhel-9", "packages", "mirror"), Map.of()))
 			.file("README.md")

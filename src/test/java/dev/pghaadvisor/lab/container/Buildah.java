@@ -131,8 +131,7 @@ final class Buildah {
 		return Command.of(words)
 			.after(Stream
 				.of("nsenter", "-t", this.enclosure.pid() + "", "-m", "-p", "-i", "--", "buildah", "--log-level",
-						"error", "--root", storage + "/root", "--runroot", "/run/images", "--storage-driver",
-						"overlay")
+						"error", "--root", storage + "/root", "--runroot", "/run/images", "--storage-driver", "overlay")
 				.toList())
 			// Build caches are stored here so that they persist.
 			.with("TMPDIR", this.downloads.toString());

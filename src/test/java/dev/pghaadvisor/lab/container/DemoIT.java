@@ -110,33 +110,45 @@ class DemoIT {
 		this.buildah.build(sources, "pg-ha-advisor").orThrow();
 		String run = find("(?s)(docker run -d .*?)\n```", Files.readString(sources.resolve("docs/run.md")));
 		String curl = "curl --noproxy '*' -fsS -m 20 --retry 60 --retry-delay 2 --retry-all-errors ";
-		String token = find("advisor.example.org/r/([\\w-]+)", this.podman
-			.typed(sources, run + "\n" + curl + "--json '{\"answers\": {}}' 127.0.0.1:8080/api/v1/reports").run().orThrow());
-		assertThat(this.podman.typed(sources, "docker stop advisor; docker rm advisor\n" + run + "\n" + curl
-				+ "-o kept.zip 127.0.0.1:8080/r/" + token + "/bundle.zip; docker healthcheck run advisor; unzip -l kept.zip")
-			.run().orThrow()).contains("site.yml");
+		String token = find("advisor.example.org/r/([\\w-]+)",
+				this.podman
+					.typed(sources, run + "\n" + curl + "--json '{\"answers\": {}}' 127.0.0.1:8080/api/v1/reports")
+					.run()
+					.orThrow());
+		assertThat(this.podman
+			.typed(sources,
+					"docker stop advisor; docker rm advisor\n" + run + "\n" + curl + "-o kept.zip 127.0.0.1:8080/r/"
+							+ token + "/bundle.zip; docker healthcheck run advisor; unzip -l kept.zip")
+			.run()
+			.orThrow()).contains("site.yml");
 	}
 
 	private RunningDemo start(Map<String, String> answers, String name) throws IOException {
 		Path downloads = Files.createDirectory(this.enclosure.folder().resolve("My Downloads"));
-		Files.write(downloads.resolve("demo.zip"), Download.ofBody(this.application, Map.of("answers", answers), "demo").zip());
+		Files.write(downloads.resolve("demo.zip"),
+				Download.ofBody(this.application, Map.of("answers", answers), "demo").zip());
 		this.podman.typed(downloads, "unzip -q demo.zip").run().orThrow();
 		Path folder = downloads.resolve(name);
 		String packages = find("recommends \\\\\\s+(.*) \\\\", Files.readString(folder.resolve("Dockerfile")));
-		this.buildah.offerOnly(new Image(Platform.DEBIAN_13, "bare", List.of(), List.of()).extra("trixie", List.of(packages.split(" "))));
+		this.buildah.offerOnly(new Image(Platform.DEBIAN_13, "bare", List.of(), List.of()).extra("trixie",
+				List.of(packages.split(" "))));
 		RunningDemo demo = new RunningDemo(this.podman, folder);
 		demo.up();
 		demo.await("write OK");
 		long written = Instant.now().getEpochSecond();
 		long created = numbers(demo.type("docker inspect -f '{{.Created.Unix}}' $(docker ps -q)")).min().orElseThrow();
 		this.figures.accept("first write after the build: " + (written - created) + " s");
-		RunRecorder.versions(demo.type("docker --version; docker compose version; runc --version | head -n 1").lines().toList());
-		assertThat(demo.type("docker inspect -f '{{.HostConfig.Privileged}}' $(docker ps -q)").lines()).containsOnly("false");
+		RunRecorder.versions(
+				demo.type("docker --version; docker compose version; runc --version | head -n 1").lines().toList());
+		assertThat(demo.type("docker inspect -f '{{.HostConfig.Privileged}}' $(docker ps -q)").lines())
+			.containsOnly("false");
 		demo.healthy();
-		long bytes = numbers(demo.type("""
-				for container in $(docker ps -q); do
-					docker exec $container sh -c 'cd /sys/fs/cgroup; cat memory.current 2>/dev/null || cat memory/memory.usage_in_bytes'
-				done""")).sum();
+		long bytes = numbers(demo
+			.type("""
+					for container in $(docker ps -q); do
+						docker exec $container sh -c 'cd /sys/fs/cgroup; cat memory.current 2>/dev/null || cat memory/memory.usage_in_bytes'
+					done"""))
+			.sum();
 		this.figures.accept("memory with page cache: " + bytes / 1_000_000 + " MB");
 		assertThat(bytes).isBetween(100_000_000L, 1_000_000_000L);
 		return demo;
@@ -177,19 +189,23 @@ class DemoIT {
 		demo.up();
 		demo.await("write OK");
 		assertThat(query(demo, "15432", "TABLE own")).isEqualTo("42");
-		// The next summary must notice a commit that has gone.
-		query(demo, "15432", "DELETE FROM demo_commits");
-		demo.type("docker compose pause pg1 pg2 pg3; sleep 2; docker compose unpause pg1 pg2 pg3");
+		// The lock causes an outage, whose summary must notice the missing commits.
+		query(demo, "15432", "TRUNCATE demo_commits; SELECT pg_sleep(3)");
 		assertThat(demo.await(OUTAGE).group(3)).isNotEqualTo("0");
 		demo.follow("docker compose down --volumes --rmi all", "");
-		assertThat(demo.type("docker ps -a; docker volume ls; docker network ls; docker images")).doesNotContain("pg-ha");
+		assertThat(demo.type("docker ps -a; docker volume ls; docker network ls; docker images"))
+			.doesNotContain("pg-ha");
 	}
 
 	/** Connects from the laptop's own network, through a published port. */
 	private static String query(RunningDemo demo, String port, String sql) throws IOException {
-		return demo.type("docker run --rm --network host -e PGPASSWORD=\"$(%s)\" $(docker compose config --images | head -n 1) psql '%s' -Atc '%s'"
-			.formatted(demo.fromReadme("docker compose exec client cat /shared/secrets/application"),
-					demo.fromReadme("postgresql://app@127.0.0.1:15432/app?sslmode=require").replace("15432", port), sql)).strip();
+		return demo.type(
+				"docker run --rm --network host -e PGPASSWORD=\"$(%s)\" $(docker compose config --images | head -n 1) psql '%s' -Atc '%s'"
+					.formatted(demo.fromReadme("docker compose exec client cat /shared/secrets/application"),
+							demo.fromReadme("postgresql://app@127.0.0.1:15432/app?sslmode=require")
+								.replace("15432", port),
+							sql))
+			.strip();
 	}
 
 	private static LongStream numbers(String lines) {
@@ -197,8 +213,12 @@ class DemoIT {
 	}
 
 	private static String find(String pattern, String text) {
-		return Pattern.compile(pattern).matcher(text).results().findFirst()
-			.orElseThrow(() -> new AssertionError("No " + pattern + " in:\n" + text)).group(1);
+		return Pattern.compile(pattern)
+			.matcher(text)
+			.results()
+			.findFirst()
+			.orElseThrow(() -> new AssertionError("No " + pattern + " in:\n" + text))
+			.group(1);
 	}
 
 }

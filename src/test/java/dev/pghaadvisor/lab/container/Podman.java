@@ -13,7 +13,8 @@ import dev.pghaadvisor.support.Command;
 final class Podman {
 
 	private static final String START = """
-			mkdir "$1/bin" "$1/networks"
+			mkdir "$1/bin" "$1/networks" "$1/docker"
+			echo {} >"$1/docker/config.json"
 			cat >"$1/containers.conf" <<END
 			[containers]
 			default_ulimits = ["nofile=4096:4096", "nproc=4096:4096"]
@@ -49,7 +50,8 @@ final class Podman {
 	/** Lines as a user would type them in that folder. */
 	Command typed(Path folder, String lines) {
 		return this.enclosure
-			.command("sh", "-ec", "PATH=$1/bin:$PATH; cd \"$2\"\n" + lines, "lab", this.enclosure.folder().toString(), folder.toString())
+			.command("sh", "-ec", "PATH=$1/bin:$PATH; cd \"$2\"\n" + lines, "lab", this.enclosure.folder().toString(),
+					folder.toString())
 			.within(600);
 	}
 

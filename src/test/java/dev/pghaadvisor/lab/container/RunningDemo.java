@@ -83,8 +83,8 @@ final class RunningDemo {
 			}
 			Stage.pause(0.25);
 		}
-		throw new AssertionError("No " + pattern + " in:\n" + Files.readString(this.terminal)
-				+ type("docker compose logs --tail 40"));
+		throw new AssertionError(
+				"No " + pattern + " in:\n" + Files.readString(this.terminal) + type("docker compose logs --tail 40"));
 	}
 
 }

@@ -30,7 +30,9 @@ class SupportPageTests {
 				+ "|---".repeat(PLATFORMS.size() + 2) + "|\n");
 		operations().forEach((operation, steps) -> {
 			table.append("| ").append(operation);
-			PLATFORMS.forEach((platform) -> table.append(" | ").append(cell(runs, steps, platform).orElse(wasInstalled(operation, platform) ? "tested" : "generated")));
+			PLATFORMS.forEach((platform) -> table.append(" | ")
+				.append(cell(runs, steps, platform)
+					.orElse(wasInstalled(operation, platform) ? "tested" : "generated")));
 			table.append(operation.matches(WITHOUT_PLAYBOOKS) ? " | generated |\n" : " | unavailable |\n");
 		});
 		PublishedTable.compare(Path.of("docs/limits.md"), table.toString());
@@ -50,7 +52,10 @@ class SupportPageTests {
 
 	/** Each recording on the Evidence page began with an installation. */
 	private static boolean wasInstalled(String operation, String platform) {
-		return Measurements.bundled().files().values().stream()
+		return Measurements.bundled()
+			.files()
+			.values()
+			.stream()
 			.anyMatch((one) -> one.shape().platform().title().startsWith(platform)
 					&& operation.equals("Install the " + one.design() + " design"));
 	}

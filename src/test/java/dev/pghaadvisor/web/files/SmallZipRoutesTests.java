@@ -42,7 +42,9 @@ class SmallZipRoutesTests {
 			.extractingByKey("smallZip")
 			.asString()
 			.contains("offered=true", "no standby");
-		assertThat(post("/api/v1/bundle.zip?files=", request)).hasStatus(400).bodyText().contains("full, configs or demo");
+		assertThat(post("/api/v1/bundle.zip?files=", request)).hasStatus(400)
+			.bodyText()
+			.contains("full, configs or demo");
 	}
 
 	@Test
@@ -50,11 +52,16 @@ class SmallZipRoutesTests {
 		String request = "{\"answers\": {\"pooler\": \"session\"}, \"inventory\": {\"cluster\": \"orders\"}}";
 		MvcTestResult api = post("/api/v1/bundle.zip?files=demo", request);
 		assertThat(api.getResponse().getHeaders("Advisor-Notice")).containsExactly("The demo has no PgBouncer.");
-		assertThat(bytes("/advice/bundle.zip?pooler=session&files=demo")).isEqualTo(api.getResponse().getContentAsByteArray());
-		String shared = this.mvc.get().uri("/r/" + created(request).path("token").asString() + "/bundle.zip?files=demo")
-			.exchange().getResponse().getHeader(HttpHeaders.LOCATION);
+		assertThat(bytes("/advice/bundle.zip?pooler=session&files=demo"))
+			.isEqualTo(api.getResponse().getContentAsByteArray());
+		String shared = this.mvc.get()
+			.uri("/r/" + created(request).path("token").asString() + "/bundle.zip?files=demo")
+			.exchange()
+			.getResponse()
+			.getHeader(HttpHeaders.LOCATION);
 		assertThat(bytes(shared)).isEqualTo(api.getResponse().getContentAsByteArray());
-		assertThat(this.mvc.get().uri("/advice/hosts?pooler=session")).bodyText().contains("The demo has no PgBouncer.");
+		assertThat(this.mvc.get().uri("/advice/hosts?pooler=session")).bodyText()
+			.contains("The demo has no PgBouncer.");
 		for (String design : new String[] { "simple", "full" }) {
 			assertThat(this.mvc.get().uri("/advice/bundle.zip?files=demo&derive=all&design=" + design)).headers()
 				.hasValue(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"demo-" + design + ".zip\"");

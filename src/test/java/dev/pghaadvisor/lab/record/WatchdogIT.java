@@ -26,6 +26,7 @@ import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -36,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Checks that when Patroni hangs on the leader, the watchdog resets the host before
- * another member takes over, with softdog and then with a device. The first database host
+ * another member takes over, with softdog or a device. The first database host
  * is a virtual machine with a watchdog, set up as in the README. The other hosts are
  * containers without a watchdog.
  */
@@ -51,88 +52,105 @@ class WatchdogIT {
 	 * These services run TLS health checks every second, which would saturate the
 	 * emulated CPU.
 	 */
-	private static final String TOO_MUCH = "systemctl disable --now keepalived pg-ha-etcd-yield.timer pg-ha-divergence.timer";
+	private static final String TOO_MUCH = "keepalived pg-ha-etcd-yield.timer pg-ha-divergence.timer";
 
 	private static final String MAIN_PROCESS = "$(systemctl show -P MainPID patroni)";
+
+	private static final RecordedCluster CLUSTER = RecordedCluster.of("debian-13-simple-3");
+
+	private static final String LEADER = "192.0.2.11";
+
+	private static final List<String> REPLICAS = List.of("192.0.2.12", "192.0.2.13");
+
+	private final ClusterPlan plan = CLUSTER.plan();
+
+	private final Stopwatch stopwatch = new Stopwatch("watchdog");
 
 	@Autowired
 	private MockMvcTester application;
 
 	@Test
-	void watchdogResetsAHungLeaderBeforeFailover() throws IOException {
-		RecordedCluster cluster = RecordedCluster.of("debian-13-simple-3");
-		ClusterPlan plan = cluster.plan();
-		Map<String, String> guarded = new HashMap<>(cluster.options());
-		guarded.put("watchdog", "device");
-		Map<String, String> soft = new HashMap<>(cluster.options());
-		soft.put("watchdog", "softdog");
-		Stopwatch stopwatch = new Stopwatch("watchdog");
-		try (Servers servers = Servers.boot(plan)) {
-			Deployment deployment = new Deployment(servers, Download.of(this.application, soft), stopwatch);
+	void softdogOnlyResetsAHungLeader(TestReporter reporter) {
+		try (Servers servers = Servers.boot(this.plan)) {
+			Deployment deployment = new Deployment(servers, download("softdog"), this.stopwatch);
 			deployment.unpackAndPrepare();
 			deployment.install();
-			assertThat(deployment.playbook("verify.yml", "verify.yml in containers"))
-				.contains("pg1 has no working watchdog");
+			assertThat(deployment.playbook("verify.yml", "verify.yml in containers")).contains("pg1 has no working watchdog");
 			deployment.change("ansible-playbook status.yml | grep 'Watchdog *NOT armed'");
-			Deployment changed = deployment.with(Download.of(this.application, guarded), "guarded");
-			changed.unpackAndPrepareFrom(deployment);
-			String first = plan.hosts().get(0).name().toString();
-			String address = plan.hosts().get(0).address().toString();
-			String other = plan.hosts().get(1).address().toString();
-			// A crashed leader's rewind would take minutes on the emulated CPU.
-			servers.on(address, TOO_MUCH + " && systemctl stop patroni && sync").within(120).run().orThrow();
-			servers.powerOff(first);
-			try (VirtualMachine machine = servers.virtualise(first, address)) {
-				awaitBoot(servers, address);
-				servers.on(address, "systemctl stop patroni && modprobe -r softdog i6300esb && systemctl start patroni")
-					.within(300)
-					.run()
-					.orThrow();
+			on(servers, LEADER, "mkdir -p /etc/modprobe.d && echo blacklist i6300esb >/etc/modprobe.d/lab.conf");
+			// Without replicas, the leader stays. Rejoining takes minutes on the emulated CPU.
+			REPLICAS.forEach((replica) -> on(servers, replica, "systemctl stop patroni"));
+			try (VirtualMachine machine = virtualise(servers)) {
+				awaitArmed(servers, "Software Watchdog");
 				int resets = events(machine, "RESET").size();
 				// dpkg-reconfigure runs the package's scripts, as an update does.
 				for (String routine : List.of("systemctl stop patroni", "systemctl restart patroni",
 						"dpkg-reconfigure -f noninteractive patroni")) {
-					lead(servers, first, address, other, stopwatch, machine);
-					assertThat(watchdog(servers, address)).isEqualTo("Software Watchdog\nactive\n");
-					servers.on(address, routine).within(300).run().orThrow();
-					Stage.pause(plan.patroni().ttl());
+					on(servers, LEADER, routine);
+					Stage.pause(this.plan.patroni().ttl());
+					on(servers, LEADER, "systemctl start patroni");
+					awaitArmed(servers, "Software Watchdog");
 					assertThat(events(machine, "RESET")).as(routine).hasSize(resets);
-					servers.on(address, "systemctl start patroni").within(300).run().orThrow();
+					reporter.publishEntry("WatchdogIT", routine + ": no reset");
 				}
-				lead(servers, first, address, other, stopwatch, machine);
+				REPLICAS.forEach((replica) -> on(servers, replica, "systemctl start patroni"));
+				on(servers, REPLICAS.get(0), "until patronictl -c /etc/patroni/config.yml list | grep -q streaming; do sleep 5; done");
 				// The status fails, because Keepalived is stopped on that host.
-				deployment.change("ansible-playbook status.yml >~/status || true");
-				Map<String, Double> softdog = hang(servers, plan, machine, "RESET");
-				System.out.println("softdog: " + softdog);
-				awaitBoot(servers, address);
-
-				// Follows the README's steps for adding a watchdog to a running cluster.
-				assertThat(changed.tryInstall(plan.hosts().get(0)).text()).contains("stopped before you add one");
-				servers.on(address, "systemctl stop patroni").run().orThrow();
-				stopwatch.part("install.sh with a watchdog", () -> changed.tryInstall(plan.hosts().get(0)).orThrow());
-				servers.on(address, TOO_MUCH).run().orThrow();
-				lead(servers, first, address, other, stopwatch, machine);
-				assertThat(watchdog(servers, address)).isEqualTo("i6300ESB timer\nactive\n");
-				String kernel = servers.on(address, "uname -r").run().orThrow().strip();
-				write(softdog, hang(servers, plan, machine, "WATCHDOG"), kernel, plan, servers, other);
-				servers.on(other, "until pg-ha-cluster healthy 2>/dev/null; do sleep 2; done")
-					.within(600)
-					.run()
-					.orThrow();
+				String status = servers.as("cd " + download("softdog").folder() + " && ansible-playbook -T 120 status.yml").within(600).run().text();
+				lead(servers, "pg1", LEADER, REPLICAS.get(0), this.stopwatch, machine);
+				awaitArmed(servers, "Software Watchdog");
+				hang(servers, this.plan, machine, "RESET")
+					.forEach((name, seconds) -> reporter.publishEntry("WatchdogIT", name + ": " + seconds));
+				assertThat(status).containsPattern("Watchdog +armed on pg1");
 			}
-			deployment.change("cat ~/status; grep 'Watchdog *armed on " + first + "' ~/status");
 		}
-		stopwatch.total();
 	}
 
-	private static void awaitBoot(Servers servers, String address) {
-		servers.awaitSsh(address);
-		servers.on(address, TOO_MUCH).run().orThrow();
-		servers.on(address, "until systemctl -q is-active patroni; do sleep 2; done").within(300).run().orThrow();
+	/** Follows the guide's steps for adding a watchdog to a running cluster. */
+	@Test
+	void deviceResetsAHungLeader() throws IOException {
+		try (Servers servers = Servers.boot(this.plan)) {
+			Deployment deployment = new Deployment(servers, download("none"), this.stopwatch);
+			deployment.unpackAndPrepare();
+			deployment.install();
+			Deployment changed = deployment.with(download("device"), "guarded");
+			changed.unpackAndPrepareFrom(deployment);
+			try (VirtualMachine machine = virtualise(servers)) {
+				on(servers, LEADER, "until systemctl -q is-active patroni; do sleep 2; done");
+				assertThat(changed.tryInstall(this.plan.hosts().get(0)).text()).contains("stopped before you add one");
+				on(servers, LEADER, "systemctl stop patroni");
+				changed.tryInstall(this.plan.hosts().get(0)).orThrow();
+				on(servers, LEADER, "systemctl stop " + TOO_MUCH);
+				lead(servers, "pg1", LEADER, REPLICAS.get(0), this.stopwatch, machine);
+				awaitArmed(servers, "i6300ESB timer");
+				String kernel = on(servers, LEADER, "uname -r");
+				write(hang(servers, this.plan, machine, "WATCHDOG"), kernel, this.plan, servers, REPLICAS.get(0));
+				on(servers, REPLICAS.get(0), "until pg-ha-cluster healthy 2>/dev/null; do sleep 2; done");
+			}
+		}
 	}
 
-	private static String watchdog(Servers servers, String address) {
-		return servers.on(address, "cd /sys/class/watchdog/watchdog0 && cat identity state").run().orThrow();
+	private Download download(String watchdog) {
+		Map<String, String> answers = new HashMap<>(CLUSTER.options());
+		answers.put("watchdog", watchdog);
+		return Download.of(this.application, answers);
+	}
+
+	private static VirtualMachine virtualise(Servers servers) {
+		on(servers, LEADER, "systemctl disable --now " + TOO_MUCH + " && systemctl stop patroni && sync");
+		servers.powerOff("pg1");
+		VirtualMachine machine = servers.virtualise("pg1", LEADER);
+		servers.awaitSsh(LEADER);
+		return machine;
+	}
+
+	private static String on(Servers servers, String address, String command) {
+		return servers.on(address, command).within(600).run().orThrow().strip();
+	}
+
+	private void awaitArmed(Servers servers, String identity) {
+		String armed = "w=/sys/class/watchdog/watchdog0; until grep -qsx active $w/state; do sleep 5; done; cat $w/identity";
+		assertThat(this.stopwatch.part("arming", () -> on(servers, LEADER, armed))).isEqualTo(identity);
 	}
 
 	private static List<Double> events(VirtualMachine machine, String name) {
@@ -148,8 +166,8 @@ class WatchdogIT {
 	 * member leads.
 	 */
 	private static Map<String, Double> hang(Servers servers, ClusterPlan plan, VirtualMachine machine, String event) {
+		on(servers, LEADER, "kill -STOP " + MAIN_PROCESS);
 		double frozen = System.currentTimeMillis() / 1000.0;
-		servers.on(plan.hosts().get(0).address().toString(), "kill -STOP " + MAIN_PROCESS).run().orThrow();
 		double led = whenAnotherLeads(servers, plan, frozen);
 		double reset = events(machine, event).stream()
 			.filter((second) -> second > frozen)
@@ -196,7 +214,7 @@ class WatchdogIT {
 		throw new AssertionError("No member became the leader");
 	}
 
-	private static void write(Map<String, Double> softdog, Map<String, Double> device, String kernel, ClusterPlan plan,
+	private static void write(Map<String, Double> device, String kernel, ClusterPlan plan,
 			Servers servers, String address) throws IOException {
 		Map<String, Object> record = new LinkedHashMap<>();
 		record.put("recorded", LocalDate.now(ZoneOffset.UTC).toString());
@@ -205,8 +223,8 @@ class WatchdogIT {
 		record.put("patroni", servers.on(address, "dpkg-query -W -f '${Version}' patroni").run().orThrow().strip());
 		record.put("ttl", plan.patroni().ttl());
 		record.put("safetyMargin", Watchdog.MARGIN);
-		record.put("softdog", softdog);
-		record.put("i6300esb", device);
+		record.put("device", "i6300esb");
+		record.putAll(device);
 		Files.writeString(RECORD,
 				JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build().writeValueAsString(record)
 						+ "\n");

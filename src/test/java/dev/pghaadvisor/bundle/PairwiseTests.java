@@ -56,6 +56,7 @@ class PairwiseTests {
 		Set<Footprint> footprints = EnumSet.noneOf(Footprint.class);
 		List<Map<String, String>> all = new ArrayList<>(this.sets);
 		Arrays.stream(Persona.values()).map(Persona::answers).forEach(all::add);
+		Set<String> parsed = new HashSet<>();
 		for (Map<String, String> set : all) {
 			Advice advice = this.book.advise(Answers.of(this.book.questionnaire(), set));
 			if (advice.design() == null) {
@@ -66,7 +67,11 @@ class PairwiseTests {
 			footprints.add(shape.preset().orElseThrow());
 			Bundle bundle = Components.bundle(plan, Map.of());
 			assertThat(Components.bundle(plan, Map.of()).zip()).as(set.toString()).isEqualTo(bundle.zip());
-			bundle.files().forEach((path, file) -> assertThat(readable(path, file.text())).as(path + set).isTrue());
+			bundle.files().forEach((path, file) -> {
+				if (parsed.add(path + file.text())) {
+					assertThat(readable(path, file.text())).as(path + set).isTrue();
+				}
+			});
 		}
 		assertThat(footprints).contains(Footprint.values());
 	}

@@ -167,6 +167,7 @@ public record Image(Platform platform, String name, List<String> installed, List
 			.orThrow();
 		write(root, "etc/resolv.conf", "");
 		write(root, "etc/machine-id", "");
+		Command.of("sync", "--file-system", root.toString()).within(900).run().orThrow();
 	}
 
 	/**
@@ -248,6 +249,8 @@ public record Image(Platform platform, String name, List<String> installed, List
 
 	private static void aptInstall(Path root, List<String> options, List<String> packages) {
 		List<String> words = new ArrayList<>(List.of("install", "-y", "-q", "--no-install-recommends"));
+		// One sync at the end of the build replaces one for each file.
+		words.add("--option=Dpkg::Options::=--force-unsafe-io");
 		words.addAll(options);
 		words.addAll(packages);
 		apt(root, words.toArray(String[]::new));

@@ -63,7 +63,7 @@ class TranslationTests {
 	/** Untranslated sentences are written to a file, ready to be translated. */
 	@Test
 	void everySentenceOnEveryPageIsTranslated() throws IOException {
-		pages().forEach(this::german);
+		pages().stream().distinct().forEach(this::german);
 		for (int status : List.of(400, 403, 404, 410, 413, 429, 500, 503)) {
 			assertThat(this.mvc.get()
 				.uri("/error")

@@ -19,7 +19,7 @@
 		<!-- Lets you build with a second JDK without mixing class files. -->
 		<advisor.build.directory>${project.basedir}/target</advisor.build.directory>
 		<!-- Tests run for only a few minutes, so JIT optimisation costs more than it saves. -->
-		<argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m</argLine>
+		<argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -Dfile.encoding=UTF-8</argLine>
 		<advisor.tests.excluded>lab | exhaustive</advisor.tests.excluded>
 		<axe.version>4.11.3</axe.version>
 		<!-- Checkstyle 13 needs Java 21. -->
@@ -189,6 +189,18 @@
 
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-test</artifactId>
+			<scope>test</scope>
+			<exclusions>
+				<!-- No test uses Mockito. With it present, Spring loads its agent into each JVM, which prints warnings. -->
+				<exclusion>
+					<groupId>org.mockito</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-webmvc-test</artifactId>
 			<scope>test</scope>
 		</dependency>
@@ -224,6 +236,13 @@
 			<artifactId>playwright</artifactId>
 			<version>${playwright.version}</version>
 			<scope>test</scope>
+			<exclusions>
+				<!-- Failsafe adds these 200 MB. As a dependency, CycloneDX would hash them in every build. -->
+				<exclusion>
+					<groupId>com.microsoft.playwright</groupId>
+					<artifactId>driver-bundle</artifactId>
+				</exclusion>
+			</exclusions>
 		</dependency>
 		<dependency>
 			<groupId>com.deque.html.axe-core</groupId>
@@ -344,6 +363,7 @@
 					<trimStackTrace>false</trimStackTrace>
 					<!-- The logs are in target/surefire-reports. -->
 					<redirectTestOutputToFile>true</redirectTestOutputToFile>
+					<printSummary>false</printSummary>
 					<!-- Uses two separate JVMs, because tests that start Spring share static state within a JVM. -->
 					<forkCount>2</forkCount>
 					<excludedGroups>${advisor.tests.excluded}</excludedGroups>
@@ -363,6 +383,16 @@
 				<configuration>
 					<excludedGroups>${advisor.tests.excluded}</excludedGroups>
 					<forkCount>2</forkCount>
+					<!-- The logs are in target/failsafe-reports. -->
+					<redirectTestOutputToFile>true</redirectTestOutputToFile>
+					<printSummary>false</printSummary>
+					<additionalClasspathDependencies>
+						<dependency>
+							<groupId>com.microsoft.playwright</groupId>
+							<artifactId>driver-bundle</artifactId>
+							<version>${playwright.version}</version>
+						</dependency>
+					</additionalClasspathDependencies>
 					<systemPropertyVariables>
 						<advisor.jar>${project.build.directory}/${project.build.finalName}.jar</advisor.jar>
 						<logging.level.root>warn</logging.level.root>
@@ -439,6 +469,8 @@
 							<failIfNoTests>true</failIfNoTests>
 							<summaryFile>${project.build.directory}/lab/${lab.suite}/summary.xml</summaryFile>
 							<forkCount>1</forkCount>
+							<redirectTestOutputToFile>false</redirectTestOutputToFile>
+							<printSummary>true</printSummary>
 							<systemPropertyVariables>
 								<advisor.tests.complete>true</advisor.tests.complete>
 								<advisor.took>${project.build.directory}/lab/${lab.suite}/took.tsv</advisor.took>

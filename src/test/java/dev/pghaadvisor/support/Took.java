@@ -1,12 +1,16 @@
 package dev.pghaadvisor.support;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
@@ -27,6 +31,11 @@ public final class Took implements TestExecutionListener {
 	private static final String FILE = System.getProperty("advisor.took", "");
 
 	private static final Queue<Row> PARTS = new ConcurrentLinkedQueue<>();
+
+	/** Maven redirects {@code System.out} and {@code System.err} to files. */
+	private static final PrintStream CONSOLE = new PrintStream(new FileOutputStream(FileDescriptor.err), true);
+
+	private final Set<String> announced = ConcurrentHashMap.newKeySet();
 
 	private final Queue<Row> classes = new ConcurrentLinkedQueue<>();
 
@@ -69,6 +78,9 @@ public final class Took implements TestExecutionListener {
 
 	@Override
 	public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+		if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
+			executionSkipped(test, result.getThrowable().map(Throwable::getMessage).orElse("no reason given"));
+		}
 		Long start = this.begun.remove(test.getUniqueId());
 		if (start != null && test.getSource().filter(ClassSource.class::isInstance).isPresent()) {
 			this.classes.add(new Row("class", since(start), name(test), ""));
@@ -79,8 +91,9 @@ public final class Took implements TestExecutionListener {
 	public void executionSkipped(TestIdentifier test, String reason) {
 		Row row = new Row("skipped", 0, name(test), reason.replaceAll("\\s+", " "));
 		this.leftOut.add(row);
-		if (FILE.isEmpty()) {
-			System.out.print(row.aligned());
+		String type = test.getUniqueId().replaceAll(".*\\[class:dev.pghaadvisor.([^\\]]+).*", "$1");
+		if (FILE.isEmpty() && this.announced.add(type + reason)) {
+			CONSOLE.println("Skipped in " + type + ": " + row.why().replace("Assumption failed: ", ""));
 		}
 	}
 

@@ -12,10 +12,10 @@ import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.addon.Backups;
 import dev.pghaadvisor.review.Reviews;
 import dev.pghaadvisor.support.Command;
+import dev.pghaadvisor.support.Requirement;
+import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs the default cluster's restore_command, with stand-ins for pgBackRest and the other
  * members.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "The hosts' scripts need GNU find and timeout")
+@Requires(Requirement.HOST_SHELL)
 class ArchiveLookupIT {
 
 	private static final Bundle BUNDLE = Components

@@ -13,6 +13,8 @@ import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.ExamplePlan;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.support.Heavy;
+import dev.pghaadvisor.support.Requirement;
+import dev.pghaadvisor.support.Requires;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -153,6 +155,7 @@ class BundlesTests {
 
 	@ParameterizedTest
 	@EnumSource
+	@Requires(Requirement.HOST_SHELL)
 	void scriptsAreExecutableAndShellScriptsAreValid(Design design, @TempDir Path folder) throws Exception {
 		int scripts = 0;
 		for (BundleFile file : bundle(design).files().values()) {

@@ -13,6 +13,8 @@ import com.sun.net.httpserver.HttpServer;
 import dev.pghaadvisor.review.Reviews;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.support.Command;
+import dev.pghaadvisor.support.Requirement;
+import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +35,7 @@ class ExistingEtcdTests {
 			"4.0.7-3, 3.5.16, range list, complain", "4.0.7-3, 3.5.27, range, note", "4.0.7-3, 3.6.8, range, note",
 			"4.0.7-3, 3.6.9, nothing, ''", "4.0.8-1, 3.6.9, range list, ''", "4.0.10-1, 3.6.9, range list, ''",
 			"4.1.1-1, 3.6.9, range list, ''" })
+	@Requires({ Requirement.HOST_SHELL, Requirement.PYTHON })
 	void thePreflightCheckJudgesThePair(String patroni, String version, String refused, String expected,
 			@TempDir Path folder) throws IOException {
 		HttpServer etcd = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -163,7 +163,7 @@ class GoldenTests {
 			.toList()) {
 			try (Stream<Path> paths = Files.walk(GOLDENS.resolve(inFull.name()))) {
 				for (Path path : paths.filter(Files::isRegularFile).sorted().toList()) {
-					stored.put(GOLDENS.relativize(path).toString(), Files.readString(path));
+					stored.put(GOLDENS.relativize(path).toString().replace('\\', '/'), Files.readString(path));
 				}
 			}
 		}

@@ -107,7 +107,6 @@ class SecretsInGitIT {
 		Map<String, String> environment = new HashMap<>(
 				Map.of("PATH", System.getenv().getOrDefault("PATH", ""), "GIT_CONFIG_GLOBAL", "/dev/null"));
 		Requirement.SHELL.addTo(environment);
-		Requirement.GIT.addTo(environment);
 		return new Command(List.of("sh", "-ec", script), environment, this.folder.resolve("cluster"), 300).run()
 			.orThrow();
 	}

@@ -4,6 +4,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
+import org.opentest4j.TestAbortedException;
+
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 
@@ -43,6 +45,9 @@ public final class Fuzz {
 		for (long seed = from; seed < to; seed++) {
 			try {
 				property.accept(new SplittableRandom(seed));
+			}
+			catch (TestAbortedException ex) {
+				throw ex;
 			}
 			catch (AssertionError | RuntimeException ex) {
 				throw new AssertionError(

@@ -12,6 +12,8 @@ import dev.pghaadvisor.review.paste.Collected;
 import dev.pghaadvisor.review.paste.Upload;
 import dev.pghaadvisor.support.Command;
 import dev.pghaadvisor.support.Output;
+import dev.pghaadvisor.support.Requirement;
+import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +24,7 @@ import static dev.pghaadvisor.review.Reviews.PATRONI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs collect.sh on single files. The suite review-patch runs it on whole hosts. */
+@Requires(Requirement.HOST_SHELL)
 class CollectorTests {
 
 	@TempDir

@@ -21,6 +21,7 @@ import dev.pghaadvisor.review.paste.Collected;
 import dev.pghaadvisor.review.paste.Upload;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Command;
+import dev.pghaadvisor.support.Requirement;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -100,6 +101,7 @@ public final class Reviews {
 
 	/** Each file as collect.sh prints it, without its heading. */
 	static Map<String, String> collected(Map<String, String> files, Path folder) throws IOException {
+		Requirement.HOST_SHELL.assume();
 		List<String> command = new ArrayList<>(
 				List.of("sh", Path.of("src/main/resources/review/collect.sh").toAbsolutePath().toString()));
 		for (Map.Entry<String, String> file : files.entrySet()) {

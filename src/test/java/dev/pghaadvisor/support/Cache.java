@@ -51,17 +51,24 @@ public final class Cache {
 		if (Files.isDirectory(ready)) {
 			return ready;
 		}
-		synchronized (MONITORS.computeIfAbsent(ready, (path) -> new Object())) {
+		return exclusively(name, () -> {
+			if (!Files.isDirectory(ready)) {
+				make(name, maker, ready);
+			}
+			return ready;
+		});
+	}
+
+	/** Waits until no other thread or process runs a task of this name. */
+	<T> T exclusively(String name, Work.Task<T, IOException> task) {
+		synchronized (MONITORS.computeIfAbsent(this.folder.resolve(name), (path) -> new Object())) {
 			try {
 				Files.createDirectories(this.folder);
 				try (FileChannel lock = FileChannel.open(this.folder.resolve(name + ".lock"), StandardOpenOption.CREATE,
 						StandardOpenOption.WRITE); FileLock held = locked(lock)) {
 					assert held.isValid();
-					if (!Files.isDirectory(ready)) {
-						make(name, maker, ready);
-					}
+					return task.run();
 				}
-				return ready;
 			}
 			catch (IOException ex) {
 				throw new UncheckedIOException("Cannot keep " + name + " under " + this.folder, ex);

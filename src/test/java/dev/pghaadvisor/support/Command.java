@@ -1,6 +1,5 @@
 package dev.pghaadvisor.support;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -79,7 +78,7 @@ public record Command(List<String> words, Map<String, String> environment, Path 
 	public Process start(ProcessBuilder.Redirect output) throws IOException {
 		ProcessBuilder builder = new ProcessBuilder(this.words).directory(this.folder.toFile())
 			.redirectErrorStream(true)
-			.redirectInput(new File("/dev/null"))
+			.redirectInput(ProcessBuilder.Redirect.DISCARD.file())
 			.redirectOutput(output);
 		builder.environment().put("LC_ALL", "C.UTF-8");
 		builder.environment().putAll(this.environment);

@@ -1,11 +1,12 @@
 package dev.pghaadvisor.support;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 
 /**
  * Programs that a test needs in addition to a JVM. Annotate the test class with
@@ -15,14 +16,19 @@ import org.jspecify.annotations.Nullable;
  */
 public enum Requirement {
 
-	/**
-	 * A real browser for testing web pages. The headless shell opens pages much faster
-	 * than the full browser.
-	 */
-	CHROMIUM(false, new Tool("chromium-headless-shell", "chromium-headless-shell")),
+	/** A real browser for testing web pages. {@link Browsers} finds it. */
+	CHROMIUM(false, Browsers.HEADLESS_SHELL),
+
+	/** Runs scripts that are written for the cluster's Linux hosts. */
+	HOST_SHELL(false, new Tool("sh", "dash"), new Tool("awk", "mawk"), new Tool("sed", "sed", "4.2"),
+			new Tool("grep", "grep", "3.0"), new Tool("find", "findutils"), new Tool("timeout", "coreutils")),
+
+	/** The shell of the lab's scripts. */
+	BASH(false, new Tool("bash", "bash", "4.4")),
 
 	/** Tools to unpack a bundle and prepare it as a user would. */
-	SHELL(false, new Tool("openssl", "openssl"), new Tool("shellcheck", "shellcheck"), new Tool("unzip", "unzip")),
+	SHELL(false, new Tool("openssl", "openssl", "3.0"), new Tool("shellcheck", "shellcheck"),
+			new Tool("unzip", "unzip")),
 
 	/**
 	 * The programs that read a bundle's files, as packaged for this machine's Debian
@@ -46,10 +52,10 @@ public enum Requirement {
 	KEEPALIVED(false, new Tool("keepalived", "keepalived"), new Tool("ip", "iproute2")),
 
 	/** The interpreter for the host programs' unit tests. */
-	PYTHON(false, new Tool("python3", "python3")),
+	PYTHON(false, new Tool("python3", "python3", "3.11")),
 
 	/** Git, which might be missing when you build from a source download. */
-	GIT(false, new Tool("git", "git")),
+	GIT(false, new Tool("git", "git", "2.31")),
 
 	/** Tools to build an image and query its container, used with {@link #LAB}. */
 	CONTAINER(true, new Tool("buildah", "buildah"), new Tool("curl", "curl")),
@@ -73,11 +79,26 @@ public enum Requirement {
 		return this.root;
 	}
 
-	List<Tool> tools() {
-		return this.tools;
+	/** Returns whether the tests also work on macOS, given the programs. */
+	boolean isPortable() {
+		return List.of(CHROMIUM, BASH, GIT).contains(this);
+	}
+
+	/** Returns whether missing tools are downloaded. A system's basic tools never are. */
+	boolean isFetched() {
+		return !List.of(HOST_SHELL, BASH, PYTHON, GIT).contains(this);
+	}
+
+	/** Skips the rest of a test if a tool is missing. Prefer {@link Requires}. */
+	public void assume() {
+		ConditionEvaluationResult result = RequirementCondition.evaluate(List.of(this));
+		Assumptions.assumeFalse(result.isDisabled(), result.getReason().orElse(""));
 	}
 
 	List<Tool> missing() {
+		if (this == CHROMIUM && Browsers.installed().isPresent()) {
+			return List.of();
+		}
 		return this.tools.stream().filter((tool) -> tool.installed().isEmpty()).toList();
 	}
 
@@ -100,13 +121,6 @@ public enum Requirement {
 		if (!missing().isEmpty()) {
 			unpacked().addTo(environment);
 		}
-	}
-
-	/**
-	 * Returns the path to this requirement's only tool, whether installed or unpacked.
-	 */
-	public Path program(String unpackedPath) {
-		return this.tools.get(0).installed().orElseGet(() -> unpacked().file(unpackedPath));
 	}
 
 }

@@ -1,9 +1,11 @@
 package dev.pghaadvisor.support;
 
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -22,8 +24,21 @@ class RequirementCondition implements ExecutionCondition {
 			.orElseGet(() -> ConditionEvaluationResult.enabled("needs nothing"));
 	}
 
-	private static synchronized ConditionEvaluationResult evaluate(List<Requirement> requirements) {
+	static synchronized ConditionEvaluationResult evaluate(List<Requirement> requirements) {
 		TestMachine host = TestMachine.here();
+		if (!OS.LINUX.isCurrentOs() && !requirements.stream().allMatch(Requirement::isPortable)) {
+			return skip(host, "needs Linux");
+		}
+		if (OS.WINDOWS.isCurrentOs() && !requirements.equals(List.of(Requirement.CHROMIUM))) {
+			return skip(host, "needs a Unix shell");
+		}
+		List<Tool> basic = requirements.stream()
+			.filter((each) -> !each.isFetched())
+			.flatMap((each) -> each.missing().stream())
+			.toList();
+		if (!basic.isEmpty()) {
+			return skip(host, "needs " + names(basic) + " on the PATH");
+		}
 		List<Tool> missing = requirements.stream().flatMap((each) -> each.missing().stream()).distinct().toList();
 		boolean needsRoot = requirements.stream().anyMatch(Requirement::needsRoot);
 		ConditionEvaluationResult result = decide(host, needsRoot, missing);
@@ -31,15 +46,18 @@ class RequirementCondition implements ExecutionCondition {
 			return result;
 		}
 		try {
-			if (needsRoot) {
-				TestMachine.install(missing);
-			}
-			else {
-				requirements.stream().filter((each) -> !each.missing().isEmpty()).forEach(Requirement::unpacked);
-			}
-			return result;
+			// apt can't resolve dependencies during another JVM's installation.
+			return Cache.ofThisUser().exclusively("apt", () -> {
+				if (needsRoot) {
+					TestMachine.install(missing);
+				}
+				else {
+					requirements.stream().filter((each) -> !each.missing().isEmpty()).forEach(Requirement::unpacked);
+				}
+				return result;
+			});
 		}
-		catch (IllegalStateException ex) {
+		catch (IllegalStateException | UncheckedIOException ex) {
 			return skip(host, "cannot get " + names(missing) + ": " + ex.getMessage());
 		}
 	}
@@ -59,7 +77,7 @@ class RequirementCondition implements ExecutionCondition {
 	}
 
 	private static String names(List<Tool> missing) {
-		return missing.stream().map(Tool::debianPackage).distinct().collect(Collectors.joining(" "));
+		return missing.stream().map(Tool::wanted).distinct().collect(Collectors.joining(", "));
 	}
 
 	private static ConditionEvaluationResult skip(TestMachine host, String reason) {

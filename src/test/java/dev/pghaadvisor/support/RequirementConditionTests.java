@@ -48,7 +48,6 @@ class RequirementConditionTests {
 	@Test
 	void detectsAMissingTool() {
 		assertThat(MISSING.get(0).installed()).isEmpty();
-		assertThat(new Tool("sh", "dash").installed()).isPresent();
 	}
 
 	private static ConditionEvaluationResult decide(TestMachine host, boolean needsRoot, List<Tool> missing) {

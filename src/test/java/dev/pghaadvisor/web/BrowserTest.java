@@ -14,6 +14,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
+import dev.pghaadvisor.support.Browsers;
 import dev.pghaadvisor.support.Heavy;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
@@ -76,11 +77,9 @@ public abstract class BrowserTest {
 		Requirement.CHROMIUM.addTo(environment);
 		BROWSER.set(PLAYWRIGHT.get()
 			.chromium()
-			.launch(new BrowserType.LaunchOptions()
-				.setExecutablePath(Requirement.CHROMIUM.program("/usr/lib/chromium/chromium-headless-shell"))
+			.launch(new BrowserType.LaunchOptions().setExecutablePath(Browsers.program())
 				.setEnv(environment)
-				.setArgs(List.of("--no-sandbox", "--disable-background-networking", "--disable-component-update",
-						"--disable-sync"))));
+				.setArgs(List.of("--disable-background-networking", "--disable-component-update", "--disable-sync"))));
 	}
 
 	@AfterAll

@@ -20,7 +20,6 @@ import com.microsoft.playwright.options.LoadState;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Heavy;
 import dev.pghaadvisor.support.Requirement;
-import dev.pghaadvisor.support.Requires;
 import dev.pghaadvisor.web.wizard.LiveWizard;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Follows a user from the first question to working files. */
-@Requires({ Requirement.CHROMIUM, Requirement.SHELL })
 class WizardIT extends BrowserTest {
 
 	@Test
@@ -46,6 +44,7 @@ class WizardIT extends BrowserTest {
 		assertThat(download.suggestedFilename()).startsWith("orders-").endsWith(".zip");
 		Path zip = folder.resolve("bundle.zip");
 		download.saveAs(zip);
+		Requirement.SHELL.assume();
 		run(folder, "unzip", "-q", "bundle.zip");
 		Path bundle = folder.resolve(download.suggestedFilename().replace(".zip", ""));
 		assertThat(bundle.resolve("README.md")).content().contains("orders");

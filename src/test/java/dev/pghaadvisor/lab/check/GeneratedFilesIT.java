@@ -20,20 +20,20 @@ import dev.pghaadvisor.support.Command;
 import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * Checks both designs with the programs from this machine's Debian release, without root
  * or the lab. {@link PairwiseIT} checks every file on every platform, including files
  * that need a network or another user.
  */
-@Requires(Requirement.PROGRAMS)
+@Requires(Requirement.HOST_SHELL)
 class GeneratedFilesIT {
 
 	/** The checks that need only the file itself and the files next to it. */
@@ -54,7 +54,10 @@ class GeneratedFilesIT {
 
 	@BeforeAll
 	static void unpack() throws IOException {
-		assumeThat(personas()).as("bundles for this release of Debian").hasSize(2);
+		Assumptions.assumeTrue(personas().size() == 2 || Boolean.getBoolean("advisor.tests.complete"),
+				"needs a Debian release that has sample bundles");
+		assertThat(personas()).as("bundles for this release of Debian").hasSize(2);
+		Requirement.PROGRAMS.assume();
 		for (Persona persona : personas()) {
 			for (BundleFile file : Components.bundle(persona.plan(), Map.of()).files().values()) {
 				Path path = folder.resolve(persona.shape()).resolve(file.path());

@@ -36,7 +36,6 @@ class HostProgramsIT {
 	@MethodSource("modules")
 	void theUnitTestsPass(String module) {
 		Map<String, String> environment = new HashMap<>(System.getenv());
-		Requirement.PYTHON.addTo(environment);
 		environment.merge("PYTHONPATH", Path.of("src/main/resources/programs").toAbsolutePath().toString(),
 				(others, programs) -> programs + ":" + others);
 		List<String> words = List.of("sh", "-c", "python3 -B -W error -m unittest \"$1\"", "test", module);

@@ -3,7 +3,6 @@ package dev.pghaadvisor.lab.suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -20,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs {@code .ci/lab} in a small repository, with a stand-in for Maven. */
-@Requires(Requirement.GIT)
+@Requires({ Requirement.BASH, Requirement.GIT })
 class RunnerTests {
 
 	private static final String MAVEN = """
@@ -91,9 +90,7 @@ class RunnerTests {
 	}
 
 	private Output shell(String script) {
-		Map<String, String> environment = new HashMap<>(System.getenv());
-		Requirement.GIT.addTo(environment);
-		return new Command(List.of("sh", "-ec", "PATH=$PWD:$PATH\n" + script), environment, this.folder, 120).run();
+		return new Command(List.of("sh", "-ec", "PATH=$PWD:$PATH\n" + script), Map.of(), this.folder, 120).run();
 	}
 
 }

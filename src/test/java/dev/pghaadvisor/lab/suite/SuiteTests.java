@@ -16,6 +16,8 @@ import dev.pghaadvisor.lab.machine.Ansible;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Command;
+import dev.pghaadvisor.support.Requirement;
+import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,6 +37,7 @@ class SuiteTests {
 
 	@ParameterizedTest
 	@MethodSource("scripted")
+	@Requires(Requirement.BASH)
 	void aSuiteHasAClusterAndValidScripts(String name) throws IOException {
 		Suite suite = Suite.scripted(name);
 		assertThat(ADVISOR.consult(suite.request().answers(), suite.request().inventory()).plan()).isNotNull();

@@ -2,8 +2,12 @@ package dev.pghaadvisor.web.server;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.condition.OS;
 
 /** Sends raw requests, because Java's client would reject some of them. */
 final class Wire {
@@ -18,6 +22,9 @@ final class Wire {
 	 */
 	static String send(int port, String method, String address, String headers, String body, String from)
 			throws IOException {
+		Assumptions.assumeFalse(
+				OS.MAC.isCurrentOs() && NetworkInterface.getByInetAddress(InetAddress.getByName(from)) == null,
+				"needs loopback addresses other than 127.0.0.1");
 		try (Socket socket = new Socket(InetAddress.getByName("127.0.0.1"), port, InetAddress.getByName(from), 0)) {
 			// This timeout only exists to stop a hung test. The value is generous because
 			// a busy machine can be slow.

@@ -12,6 +12,7 @@ import dev.pghaadvisor.review.Answer.Reply;
 import dev.pghaadvisor.review.check.Verdict;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,6 +114,7 @@ class UnderstoodLinesTests {
 	@ParameterizedTest
 	@EnumSource(names = { "SHOP", "WIKI", "BRANCH_OFFICE", "MARKETPLACE", "OFFICE", "MONITORING" })
 	@Exhaustive
+	@TimeLimited
 	void ourOwnFilesKeepTheirYesWhenCollected(Persona persona) throws IOException {
 		Answer answer = Reviews.failover(Reviews.collected(BrokenLinkTests.bundle(persona), this.folder));
 		assertThat(answer.reply()).as(answer.toString()).isEqualTo(Reply.YES);

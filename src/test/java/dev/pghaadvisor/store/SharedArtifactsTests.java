@@ -11,6 +11,7 @@ import java.util.concurrent.Future;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -36,6 +37,7 @@ class SharedArtifactsTests {
 
 	@Test
 	@Exhaustive
+	@TimeLimited
 	void storingAndDeletingTheSameDesignConcurrentlyLosesNothing() throws InterruptedException, ExecutionException {
 		Recommendation recommendation = Recommendations.ADVISOR.consult(Recommendations.MONITORING, Map.of());
 		ExecutorService people = Executors.newFixedThreadPool(PEOPLE);
@@ -58,6 +60,7 @@ class SharedArtifactsTests {
 
 	@Test
 	@Exhaustive
+	@TimeLimited
 	void deletingTheLastReportsConcurrentlyRemovesTheZip() throws InterruptedException, ExecutionException {
 		ExecutorService people = Executors.newFixedThreadPool(2);
 		try {

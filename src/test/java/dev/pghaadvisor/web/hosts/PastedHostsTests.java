@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,6 +146,7 @@ class PastedHostsTests {
 	@Test
 	@Timeout(60)
 	@Exhaustive
+	@TimeLimited
 	void anyTextIsReadOrRefused() {
 		List<String> pieces = List.of("[db]", "[all:vars]", "[a:children]", "a", "10.0.0.1", "hosts:", "\n", "\n", " ",
 				" ", "=", ":", "\"", ",", "|", "{", "[", "]", "- ", "IP", "Name", "[1:3]", "ansible_host=", "\t",

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.web.server;
 
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests the responses when the store is full. */
 @ServerTest
 @Exhaustive
+@TimeLimited
 class FullStoreTests {
 
 	@Autowired

@@ -363,7 +363,10 @@
 					<trimStackTrace>false</trimStackTrace>
 					<!-- The logs are in target/surefire-reports. -->
 					<redirectTestOutputToFile>true</redirectTestOutputToFile>
-					<printSummary>false</printSummary>
+					<!-- Prints only the totals and the failures. -->
+					<statelessTestsetInfoReporter>
+						<disable>true</disable>
+					</statelessTestsetInfoReporter>
 					<!-- Uses two separate JVMs, because tests that start Spring share static state within a JVM. -->
 					<forkCount>2</forkCount>
 					<excludedGroups>${advisor.tests.excluded}</excludedGroups>
@@ -385,7 +388,10 @@
 					<forkCount>2</forkCount>
 					<!-- The logs are in target/failsafe-reports. -->
 					<redirectTestOutputToFile>true</redirectTestOutputToFile>
-					<printSummary>false</printSummary>
+					<!-- Prints only the totals and the failures. -->
+					<statelessTestsetInfoReporter>
+						<disable>true</disable>
+					</statelessTestsetInfoReporter>
 					<additionalClasspathDependencies>
 						<dependency>
 							<groupId>com.microsoft.playwright</groupId>
@@ -401,11 +407,6 @@
 					<environmentVariables>
 						<PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>1</PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>
 					</environmentVariables>
-					<properties>
-						<configurationParameters>
-							junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
-						</configurationParameters>
-					</properties>
 				</configuration>
 			</plugin>
 			<!-- Writes a list of all libraries to the jar's META-INF/sbom folder. Maven skips this step in offline mode. -->
@@ -470,7 +471,9 @@
 							<summaryFile>${project.build.directory}/lab/${lab.suite}/summary.xml</summaryFile>
 							<forkCount>1</forkCount>
 							<redirectTestOutputToFile>false</redirectTestOutputToFile>
-							<printSummary>true</printSummary>
+							<statelessTestsetInfoReporter>
+								<disable>false</disable>
+							</statelessTestsetInfoReporter>
 							<systemPropertyVariables>
 								<advisor.tests.complete>true</advisor.tests.complete>
 								<advisor.took>${project.build.directory}/lab/${lab.suite}/took.tsv</advisor.took>
@@ -484,7 +487,6 @@
 									junit.jupiter.execution.parallel.config.strategy = fixed
 									junit.jupiter.execution.parallel.config.fixed.parallelism = 2
 									junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
-									junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
 								</configurationParameters>
 							</properties>
 						</configuration>

@@ -40,6 +40,9 @@ class GeneratedFilesIT {
 	private static final Set<Check> CHECKS = EnumSet.of(Check.HAPROXY, Check.PYTHON, Check.WRITER, Check.SHELL,
 			Check.PLAYBOOK, Check.INVENTORY, Check.ANSIBLE_CFG, Check.DATA);
 
+	/** The files use links to these, because the cache's path can contain spaces. */
+	private static final List<String> PROGRAMS = List.of("/usr/bin/patroni", "/usr/lib/postgresql");
+
 	private static final String CERTIFICATE = """
 			cd "$1"
 			openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=pg1 \\
@@ -58,6 +61,11 @@ class GeneratedFilesIT {
 				"needs a Debian release that has sample bundles");
 		assertThat(personas()).as("bundles for this release of Debian").hasSize(2);
 		Requirement.PROGRAMS.assume();
+		for (String path : PROGRAMS) {
+			Path link = Path.of(folder + path);
+			Files.createDirectories(link.getParent());
+			Files.createSymbolicLink(link, Requirement.PROGRAMS.unpacked().file(path));
+		}
 		for (Persona persona : personas()) {
 			for (BundleFile file : Components.bundle(persona.plan(), Map.of()).files().values()) {
 				Path path = folder.resolve(persona.shape()).resolve(file.path());
@@ -82,8 +90,8 @@ class GeneratedFilesIT {
 	 */
 	private static String here(String original, Path bundle) {
 		String text = original;
-		for (String path : List.of("/usr/bin/patroni", "/usr/lib/postgresql")) {
-			text = text.replace(path, Requirement.PROGRAMS.unpacked().file(path).toString());
+		for (String path : PROGRAMS) {
+			text = text.replace(path, folder + path);
 		}
 		return text.replace("/etc/pg-ha/tls/", folder + "/etc/pg-ha/tls/")
 			.replace("/etc/patroni/config.yml", bundle + "/hosts/pg1/etc/patroni/config.yml")

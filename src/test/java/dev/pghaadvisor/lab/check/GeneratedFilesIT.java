@@ -20,25 +20,28 @@ import dev.pghaadvisor.support.Command;
 import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * Checks both designs with the programs from this machine's Debian release, without root
  * or the lab. {@link PairwiseIT} checks every file on every platform, including files
  * that need a network or another user.
  */
-@Requires(Requirement.PROGRAMS)
+@Requires(Requirement.HOST_SHELL)
 class GeneratedFilesIT {
 
 	/** The checks that need only the file itself and the files next to it. */
 	private static final Set<Check> CHECKS = EnumSet.of(Check.HAPROXY, Check.PYTHON, Check.WRITER, Check.SHELL,
 			Check.PLAYBOOK, Check.INVENTORY, Check.ANSIBLE_CFG, Check.DATA);
+
+	/** The files use links to these, because the cache's path can contain spaces. */
+	private static final List<String> PROGRAMS = List.of("/usr/bin/patroni", "/usr/lib/postgresql");
 
 	private static final String CERTIFICATE = """
 			cd "$1"
@@ -54,7 +57,15 @@ class GeneratedFilesIT {
 
 	@BeforeAll
 	static void unpack() throws IOException {
-		assumeThat(personas()).as("bundles for this release of Debian").hasSize(2);
+		Assumptions.assumeTrue(personas().size() == 2 || Boolean.getBoolean("advisor.tests.complete"),
+				"needs a Debian release that has sample bundles");
+		assertThat(personas()).as("bundles for this release of Debian").hasSize(2);
+		Requirement.PROGRAMS.assume();
+		for (String path : PROGRAMS) {
+			Path link = Path.of(folder + path);
+			Files.createDirectories(link.getParent());
+			Files.createSymbolicLink(link, Requirement.PROGRAMS.unpacked().file(path));
+		}
 		for (Persona persona : personas()) {
 			for (BundleFile file : Components.bundle(persona.plan(), Map.of()).files().values()) {
 				Path path = folder.resolve(persona.shape()).resolve(file.path());
@@ -79,8 +90,8 @@ class GeneratedFilesIT {
 	 */
 	private static String here(String original, Path bundle) {
 		String text = original;
-		for (String path : List.of("/usr/bin/patroni", "/usr/lib/postgresql")) {
-			text = text.replace(path, Requirement.PROGRAMS.unpacked().file(path).toString());
+		for (String path : PROGRAMS) {
+			text = text.replace(path, folder + path);
 		}
 		return text.replace("/etc/pg-ha/tls/", folder + "/etc/pg-ha/tls/")
 			.replace("/etc/patroni/config.yml", bundle + "/hosts/pg1/etc/patroni/config.yml")

@@ -8,10 +8,10 @@ COPY .mvn .mvn
 COPY rules rules
 COPY docs docs
 COPY src/main src/main
-# These goals replace the "package" phase, which would download 200 MB of browser drivers for tests that don't run here.
+# These goals replace the "package" phase, which would download libraries for tests that don't run here.
 # Maven's downloads stay in the build cache, so they are fetched once and kept out of the image.
 RUN --mount=type=cache,target=/root/.m2/repository,sharing=locked \
-	mvn -B -ntp compile jar:jar spring-boot:repackage@repackage \
+	MAVEN_OPTS=-XX:TieredStopAtLevel=1 mvn -B -ntp -P'!nullness' compile jar:jar spring-boot:repackage@repackage \
 	&& mv target/pg-ha-advisor-*.jar application.jar \
 	&& java -Djarmode=tools -jar application.jar extract --layers --destination layers
 

@@ -24,12 +24,13 @@ import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.text.Message;
 
 /** Lists all components, and builds plans and bundles from them. */
 public final class Components {
 
 	/** Ordered from client to database. */
-	static final List<Component> ALL = List.of(new BaseSystem(), new Tls(), new LoadBalancer(), new Haproxy(),
+	private static final List<Component> ALL = List.of(new BaseSystem(), new Tls(), new LoadBalancer(), new Haproxy(),
 			new Access(), new Patroni(), new Etcd(), new EtcdYield(), new Divergence(), new StrictLimits(),
 			new Keepalived(), new Logs(), new Sandbox(), new PatroniWatchdog(), new Pooler(), new Monitoring(),
 			new Backups(), new BackupVersions(), new BackupServer(), new Reporting(), new Extensions(),
@@ -68,6 +69,11 @@ public final class Components {
 	 */
 	public static Bundle bundle(ClusterPlan plan, Map<String, byte[]> documents) {
 		return Bundles.of(plan, ALL, documents);
+	}
+
+	/** Generates the laptop demo of a plan that suits containers. */
+	public static Bundle demo(ClusterPlan plan, List<Message> differences) {
+		return Bundles.demo(plan, ALL, differences);
 	}
 
 	/** The host files in a plan's bundle. */

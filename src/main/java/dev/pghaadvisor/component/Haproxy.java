@@ -2,6 +2,7 @@ package dev.pghaadvisor.component;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -122,8 +123,8 @@ final class Haproxy implements Component {
 	private static String sessionsCloseInTime(ClusterPlan plan) {
 		HaproxyTimers checks = plan.haproxy();
 		int soonest = plan.patroni().earliestTakeover();
-		return (checks == null || checks.slowestDown() < soonest) ? ""
-				: "HAProxy needs up to %.1f s >= ttl - loop_wait = %d s".formatted(checks.slowestDown(), soonest);
+		return (checks == null || checks.slowestDown() < soonest) ? "" : String.format(Locale.ROOT,
+				"HAProxy needs up to %.1f s >= ttl - loop_wait = %d s", checks.slowestDown(), soonest);
 	}
 
 	private static String timersWithHosts(ClusterPlan plan) {

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.Demo;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.component.Demo;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import org.jspecify.annotations.Nullable;

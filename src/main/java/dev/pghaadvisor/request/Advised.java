@@ -7,11 +7,11 @@ import java.util.Objects;
 import java.util.Set;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.Demo;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
 import dev.pghaadvisor.advice.layout.LayoutNotices;
-import dev.pghaadvisor.component.Demo;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.StatedRoles;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-import dev.pghaadvisor.component.Demo;
+import dev.pghaadvisor.advice.Demo;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.settings.Watchdog;
 import dev.pghaadvisor.review.Reviews;

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.bundle.Bundle;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.web.server.ErrorPages;
 import dev.pghaadvisor.web.server.FilesParameter;
@@ -29,6 +30,10 @@ public class Downloads {
 
 	Downloads(ReportWriter writer) {
 		this.writer = writer;
+	}
+
+	public static boolean asksForDemo(HttpServletRequest request) {
+		return FilesParameter.of(request) == BundleKind.DEMO;
 	}
 
 	/** The kind of zip that the request asks for. */

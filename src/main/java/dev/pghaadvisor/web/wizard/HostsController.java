@@ -1,7 +1,6 @@
 package dev.pghaadvisor.web.wizard;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.web.files.Downloads;
 import dev.pghaadvisor.web.files.FileLinks;
@@ -10,7 +9,6 @@ import dev.pghaadvisor.web.input.AssumptionForm;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.GivenAnswers;
-import dev.pghaadvisor.web.server.FilesParameter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
@@ -81,7 +79,7 @@ class HostsController {
 			HttpServletResponse response) {
 		Draft draft = this.drafts.ofForm(form);
 		// The demo has its own addresses, so the form can be incomplete.
-		boolean demo = FilesParameter.of(request) == BundleKind.DEMO && draft.given().replaced().isEmpty();
+		boolean demo = Downloads.asksForDemo(request) && draft.given().replaced().isEmpty();
 		return (demo || hasFiles(draft)) ? this.downloads.zip(draft.recommendation(), request)
 				: this.page.refuse(draft, model, response);
 	}

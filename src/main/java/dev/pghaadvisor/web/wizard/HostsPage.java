@@ -3,8 +3,8 @@ package dev.pghaadvisor.web.wizard;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
+import dev.pghaadvisor.advice.Demo;
 import dev.pghaadvisor.advice.SmallZip;
-import dev.pghaadvisor.component.Demo;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.web.files.MainConfig;
 import dev.pghaadvisor.web.input.Draft;

@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Follows the demo's README and docs/run.md in a container engine. */
 @Lab
-@Requires({ Requirement.LAB, Requirement.CONTAINER })
+@Requires({ Requirement.LAB, Requirement.CONTAINER, Requirement.PODMAN })
 @OnTheApplication
 @TestMethodOrder(MethodOrderer.DisplayName.class)
 class DemoIT {

@@ -123,11 +123,11 @@ public final class Servers implements AutoCloseable {
 	}
 
 	/** Boots a stopped server as a virtual machine, keeping its disks and address. */
-	public VirtualMachine virtualise(String name, String address) {
+	public VirtualMachine virtualise(String name, String address, String watchdog) {
 		machine(name).forget();
 		this.machines.remove(name);
 		return VirtualMachine.boot(this.enclosure, Image.kernel(this.platform), disk(name), this.network.tap(name),
-				address, this.network.networkInterface());
+				address, this.network.networkInterface(), watchdog);
 	}
 
 	/** Waits until the admin can reach a server. */

@@ -69,7 +69,7 @@ public final class VirtualMachine implements AutoCloseable {
 				-drive "file=$folder/disk,format=raw,if=virtio,cache=unsafe" \\
 				-drive "file=$folder/database,format=raw,if=virtio,cache=unsafe" \\
 				-netdev "tap,id=net,ifname=$card,script=no,downscript=no" -device virtio-net-pci,netdev=net,romfile= \\
-				-device i6300esb -action watchdog=reset -serial stdio -qmp "unix:$control,server=on,wait=off"
+				${5:+-device "$5"} -action watchdog=reset -serial stdio -qmp "unix:$control,server=on,wait=off"
 			""";
 
 	/**
@@ -97,9 +97,10 @@ public final class VirtualMachine implements AutoCloseable {
 	 * Boots the virtual machine.
 	 * @param root the root directory of the stopped container being replaced
 	 * @param card the virtual machine's tap device
+	 * @param watchdog QEMU's name for the watchdog device, or empty for none
 	 */
 	static VirtualMachine boot(Enclosure enclosure, Image kernel, Path root, String card, String address,
-			String networkInterface) {
+			String networkInterface, String watchdog) {
 		String system = kernel.root().toString();
 		Command.of("sh", "-euc", MAKE_DISK, "lab", root.toString(), system, address, networkInterface)
 			.after(enclosure.enter())
@@ -110,7 +111,7 @@ public final class VirtualMachine implements AutoCloseable {
 		Path log = enclosure.folder().resolve(card + ".log");
 		try {
 			Process process = Command
-				.of("sh", "-euc", BOOT, "lab", root.getParent().toString(), system, card, control.toString())
+				.of("sh", "-euc", BOOT, "lab", root.getParent().toString(), system, card, control.toString(), watchdog)
 				.after(enclosure.enter())
 				.start(ProcessBuilder.Redirect.to(log.toFile()));
 			VirtualMachine machine = new VirtualMachine(process, log);

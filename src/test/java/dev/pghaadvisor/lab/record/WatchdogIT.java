@@ -37,8 +37,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Checks that when Patroni hangs on the leader, the watchdog resets the host before
- * another member takes over, with softdog or a device. The first database host
- * is a virtual machine with a watchdog, set up as in the README. The other hosts are
+ * another member takes over, with softdog or a device. The first database host is a
+ * virtual machine with a watchdog, set up as in the README. The other hosts are
  * containers without a watchdog.
  */
 @Lab
@@ -75,12 +75,13 @@ class WatchdogIT {
 			Deployment deployment = new Deployment(servers, download("softdog"), this.stopwatch);
 			deployment.unpackAndPrepare();
 			deployment.install();
-			assertThat(deployment.playbook("verify.yml", "verify.yml in containers")).contains("pg1 has no working watchdog");
+			assertThat(deployment.playbook("verify.yml", "verify.yml in containers"))
+				.contains("pg1 has no working watchdog");
 			deployment.change("ansible-playbook status.yml | grep 'Watchdog *NOT armed'");
-			on(servers, LEADER, "mkdir -p /etc/modprobe.d && echo blacklist i6300esb >/etc/modprobe.d/lab.conf");
-			// Without replicas, the leader stays. Rejoining takes minutes on the emulated CPU.
+			// Without replicas, the leader stays. Rejoining takes minutes on the emulated
+			// CPU.
 			REPLICAS.forEach((replica) -> on(servers, replica, "systemctl stop patroni"));
-			try (VirtualMachine machine = virtualise(servers)) {
+			try (VirtualMachine machine = virtualise(servers, "")) {
 				awaitArmed(servers, "Software Watchdog");
 				int resets = events(machine, "RESET").size();
 				// dpkg-reconfigure runs the package's scripts, as an update does.
@@ -94,9 +95,14 @@ class WatchdogIT {
 					reporter.publishEntry("WatchdogIT", routine + ": no reset");
 				}
 				REPLICAS.forEach((replica) -> on(servers, replica, "systemctl start patroni"));
-				on(servers, REPLICAS.get(0), "until patronictl -c /etc/patroni/config.yml list | grep -q streaming; do sleep 5; done");
+				on(servers, REPLICAS.get(0),
+						"until patronictl -c /etc/patroni/config.yml list | grep -q streaming; do sleep 5; done");
 				// The status fails, because Keepalived is stopped on that host.
-				String status = servers.as("cd " + download("softdog").folder() + " && ansible-playbook -T 120 status.yml").within(600).run().text();
+				String status = servers
+					.as("cd " + download("softdog").folder() + " && ansible-playbook -T 120 status.yml")
+					.within(600)
+					.run()
+					.text();
 				lead(servers, "pg1", LEADER, REPLICAS.get(0), this.stopwatch, machine);
 				awaitArmed(servers, "Software Watchdog");
 				hang(servers, this.plan, machine, "RESET")
@@ -115,7 +121,7 @@ class WatchdogIT {
 			deployment.install();
 			Deployment changed = deployment.with(download("device"), "guarded");
 			changed.unpackAndPrepareFrom(deployment);
-			try (VirtualMachine machine = virtualise(servers)) {
+			try (VirtualMachine machine = virtualise(servers, "i6300esb")) {
 				on(servers, LEADER, "until systemctl -q is-active patroni; do sleep 2; done");
 				assertThat(changed.tryInstall(this.plan.hosts().get(0)).text()).contains("stopped before you add one");
 				on(servers, LEADER, "systemctl stop patroni");
@@ -136,10 +142,10 @@ class WatchdogIT {
 		return Download.of(this.application, answers);
 	}
 
-	private static VirtualMachine virtualise(Servers servers) {
+	private static VirtualMachine virtualise(Servers servers, String device) {
 		on(servers, LEADER, "systemctl disable --now " + TOO_MUCH + " && systemctl stop patroni && sync");
 		servers.powerOff("pg1");
-		VirtualMachine machine = servers.virtualise("pg1", LEADER);
+		VirtualMachine machine = servers.virtualise("pg1", LEADER, device);
 		servers.awaitSsh(LEADER);
 		return machine;
 	}
@@ -214,8 +220,8 @@ class WatchdogIT {
 		throw new AssertionError("No member became the leader");
 	}
 
-	private static void write(Map<String, Double> device, String kernel, ClusterPlan plan,
-			Servers servers, String address) throws IOException {
+	private static void write(Map<String, Double> device, String kernel, ClusterPlan plan, Servers servers,
+			String address) throws IOException {
 		Map<String, Object> record = new LinkedHashMap<>();
 		record.put("recorded", LocalDate.now(ZoneOffset.UTC).toString());
 		record.put("machine", "QEMU, software emulation");

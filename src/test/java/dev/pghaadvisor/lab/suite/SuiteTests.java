@@ -60,7 +60,8 @@ class SuiteTests {
 					(name) -> name.endsWith("IT"))
 			.map(Class::getSimpleName)
 			.toList();
-		assertThat(Suite.javaRows().stream().flatMap((row) -> Stream.of(row.get(2).split(","))))
+		assertThat(
+				Suite.javaRows().stream().flatMap((row) -> Stream.of(row.get(2).split("#")[0].split(","))).distinct())
 			.containsExactlyInAnyOrderElementsOf(tests);
 	}
 

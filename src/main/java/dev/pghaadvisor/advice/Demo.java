@@ -1,11 +1,11 @@
-package dev.pghaadvisor.component;
+package dev.pghaadvisor.advice;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.bundle.Bundle;
-import dev.pghaadvisor.bundle.Bundles;
+import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
@@ -72,7 +72,7 @@ public record Demo(ClusterPlan real) {
 	}
 
 	public Bundle bundle() {
-		return Bundles.demo(plan(), Components.ALL, differences());
+		return Components.demo(plan(), differences());
 	}
 
 }

@@ -188,7 +188,7 @@
 - id: sync-continues-alone
   loses-commits: true
   when: { failover: [automatic], replication: [sync], rpo: [minutes, seconds] }
-  then: { warn: { message: "A second failure can lose commits, because writes continue while no standby is available.", change: "Repair a failed standby at once.", harm: serious, fix: { replication: strict } } }
+  then: { warn: { message: "A second failure can lose commits, because writes continue while no replica is available.", change: "Repair a failed standby at once.", harm: serious, fix: { replication: strict } } }
   because: Strict quorum commit would close this gap. It needs Patroni 4, and a spare replica that isn't reserved for reports.
   sources: [patroni-replication]
 - id: quorum-commits-wait
@@ -233,12 +233,12 @@
   sources: [patroni-replication]
 - id: commits-wait-without-a-standby
   when: { failover: [automatic], rpo: [zero], replication: [by-need, sync, quorum], without-standby: [stop] }
-  then: { warn: { message: "Writes stop while no standby is available. Synchronous commits also lowered throughput by 11–16% in our benchmark.", change: "To continue with a single copy, follow “Commits hang” in the zip. Turning off only synchronous_mode can erase data.", harm: serious, fix: { without-standby: continue } } }
+  then: { warn: { message: "Writes stop while no replica is available. Synchronous commits also lowered throughput by 11–16% in our benchmark.", change: "To continue with a single copy, follow “Commits hang” in the zip. Turning off only synchronous_mode can erase data.", harm: serious, fix: { without-standby: continue } } }
   because: Strict mode trades availability for durability. A commit can still be missing on the standby if the client cancels the wait or turns synchronous_commit off.
   sources: [patroni-replication]
 - id: commits-wait-without-a-replica
   when: { failover: [automatic], replication: [strict] }
-  then: { warn: { message: "Writes stop while no standby is available. Synchronous commits also lowered throughput by 11–16% in our benchmark.", change: "To continue with a single copy, follow “Commits hang” in the zip. Turning off only synchronous_mode can erase data.", harm: serious } }
+  then: { warn: { message: "Writes stop while no replica is available. Synchronous commits also lowered throughput by 11–16% in our benchmark.", change: "To continue with a single copy, follow “Commits hang” in the zip. Turning off only synchronous_mode can erase data.", harm: serious } }
   because: Strict mode trades availability for durability. A commit can still be missing on the standby if the client cancels the wait or turns synchronous_commit off.
   sources: [patroni-replication]
 - id: two-synchronous-standbys-wait-for-the-slower

@@ -2,7 +2,7 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 ## What the full bundle adds
 
-The timers, health checks, TLS and replication are the same${cluster.addOns().pooled() ? ", except for the pooler's checks" : ""}. The report's verdicts and forecasts are for these files alone.
+The timeouts, health checks, TLS and replication are the same${cluster.addOns().pooled() ? ", except for the pooler's checks" : ""}. The report's verdicts and forecasts are for these files alone.
 
 | the full bundle adds | without it |
 |---|---|

@@ -13,7 +13,7 @@
 @else
 **Config files only.** Install them with `install.sh`, or with your own automation. `report.html` explains the design.${platform.pgdg() ? " The script was only tested with Debian's own packages, so try it on test hosts first." : ""}
 @endif
-${""}
+${"\n"}PG HA Advisor ${dev.pghaadvisor.text.Release.NAME} generated these files. Once they are installed, [test a failure](#break-it-and-watch).
 
 | host | address | runs |
 |---|---|---|
@@ -61,7 +61,7 @@ The script also sets the SELinux labels, and opens the ports in firewalld. Cloud
 @else
 The script's firewall rules only filter the cluster's ports. If you use ufw or another firewall, allow the connections in `firewall.nft` there too.
 @endif
-${"\n"}Run all commands on the hosts as root. The hosts' order doesn't matter, and you can repeat both commands.
+${"\n"}Run all commands on the hosts as root, such as with `sudo`, in the folder that you copied to. The hosts' order doesn't matter. If a command fails, fix the cause and repeat it.
 
 On ${all}:
 
@@ -83,7 +83,7 @@ sh install.sh finish
 @endif
 ## ${cluster.step(3)}. Connect
 
-Connect with `secrets/application`${cluster.tls() ? " and `secrets/ca.crt`" : ""}. The query returns `f` once the entry point has found the leader, which takes a few seconds.
+Copy `secrets/application`${cluster.tls() ? " and `secrets/ca.crt`" : ""} to an application server. The query returns `f` once the entry point has found the leader, which takes a few seconds.
 
 On an application server:
 
@@ -136,7 +136,7 @@ Once the replicas stream again and have caught up, return to strict mode:
 @endfor
 - ${el ? "Exclude these packages from `dnf-automatic`." : "Install the updates for the packages in `apt-mark showhold` yourself. Restart their services after an update of OpenSSL or another library."}${cluster.single() ? "" : " Update one host at a time."}
 @if(cluster.tls())
-- Watch the certificates' expiry: 10 years, or 13 months with your own CA. `sh prepare.sh --renew` creates new ones, which you then install.
+- Watch the certificates' expiry: 10 years, or 13 months with your own CA. `sh prepare.sh --renew` creates new ones. On one host at a time, copy its folder again, run `sh install.sh files` and reboot. That also replaces any config file that you edited there.
 @endif
 @if(!cluster.plan().inventory().databaseRoles().isEmpty())
 - Create your additional roles and their databases on the leader. Their `pg_hba` lines exist, and `secrets/roles/` has passwords for them.
@@ -146,8 +146,6 @@ Once the replicas stream again and have caught up, return to strict mode:
 @endif
 ${""}
 @template.bundle.git(cluster = cluster)
-
-PG HA Advisor ${dev.pghaadvisor.text.Release.NAME} generated these files.
 
 ## Break it and watch
 

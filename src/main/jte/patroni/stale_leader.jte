@@ -1,6 +1,6 @@
 @param String patronictl
-If Patroni hangs on the leader, another member takes over while the old PostgreSQL keeps running. The stale host is the one that `${patronictl} list` doesn't show as the leader. Stop it there:
+If Patroni hangs on a leader without a working watchdog, another member takes over while the old PostgreSQL keeps running. The stale host is the one that `${patronictl} list` doesn't show as the leader. Stop it there:
 
     systemctl stop --no-block patroni; systemctl kill -s KILL patroni
 
-`systemctl start patroni` then rewinds that host, which discards any writes that only it has. To keep them, copy its data directory first.
+To keep the writes that only this host has, copy its data directory. `systemctl start patroni` then rewinds the host, which discards them.

@@ -34,7 +34,10 @@ automatic-updates 2026-12-30T23:47:20Z 01-update-openssl:
   fixed: "8f75ea73"
 watchdog 2026-12-31T13:23:52Z WatchdogIT:
   cause: The status didn't show the armed watchdog, and its output was lost. Its probes probably timed out on the emulated CPU. softdog had caused no reset at a stop, a restart or the package's scripts. The run ended before Patroni was frozen.
+  fixed: "743a8f35"
 watchdog 2026-12-31T16:03:41Z WatchdogIT:
   cause: The test disabled Keepalived inside the virtual machine, which exceeded the command's time limit on the emulated CPU.
+  fixed: "743a8f35"
 watchdog 2026-12-31T16:18:37Z WatchdogIT:
   cause: The virtual machine also had a watchdog device, which Patroni armed instead of softdog.
+  fixed: "743a8f35"

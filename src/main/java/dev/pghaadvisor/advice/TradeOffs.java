@@ -91,7 +91,8 @@ record TradeOffs(RuleBook book, Evaluation now, Assessment cluster, Trials trial
 
 	private Message words(Nodes smaller) {
 		return Message.of(OtherSite.of(plan()).isPresent() ? "smaller.apart.site" : "smaller.apart", smaller.hosts())
-			.then(Message.of("smaller.without", smaller.databases()));
+			.then(Message.of("smaller.without", smaller.databases()))
+			.then(Message.of("smaller.verdicts"));
 	}
 
 	/** The limit would otherwise have to hold the second site too. */

@@ -261,9 +261,7 @@ public final class Requirements {
 		if (this.answers.is("backups", "host", "witness", "s3")) {
 			included("backups", this.shape.addOns().backedUp());
 		}
-		// Our own suggestion doesn't count against a system that has no files for it.
-		if (this.answers.is("monitoring", "prometheus")
-				&& !(this.shape.platform().enterpriseLinux() && this.answers.isOpen("monitoring"))) {
+		if (this.answers.is("monitoring", "prometheus")) {
 			included("monitoring", this.shape.addOns().monitoring());
 		}
 		if (this.plan.advice().settings().value(ImportMethod.CHOICE) != ImportMethod.NONE) {

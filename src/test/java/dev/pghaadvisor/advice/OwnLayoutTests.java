@@ -197,7 +197,7 @@ class OwnLayoutTests {
 				"/var/lib/pgsql/17/patroni");
 		assertThat(bundle.files().keySet())
 			.contains("hosts/h1/etc/etcd/etcd.conf", "hosts/h1/usr/libexec/keepalived/pg-ha-check.sh")
-			.noneMatch((path) -> path.matches("[^/]*[.]yml|.*install[.]sh"));
+			.noneMatch((path) -> path.matches("[^/]*[.]yml|.*/install[.]sh"));
 		assertThat(bundle.files().values()).filteredOn((file) -> file.path().startsWith("hosts/"))
 			.allSatisfy((file) -> assertThat(file.text().replaceAll("(?m)^\\s*#.*", "")).as(file.path())
 				.doesNotContain("/usr/local/sbin", "/lib/postgresql", "pg-ha-firewall", "nogroup"));

@@ -1,18 +1,23 @@
 package dev.pghaadvisor.bundle;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.LocalDateTime;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.zip.CRC32;
 import java.util.zip.Deflater;
+import java.util.zip.DeflaterInputStream;
 
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
-import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 
 /** One cluster's files, sorted by path and available as a reproducible zip archive. */
 public final class Bundle {
@@ -21,9 +26,6 @@ public final class Bundle {
 	private static final LocalDateTime TIME = LocalDateTime.of(1980, 1, 1, 0, 0);
 
 	private static final int REGULAR_FILE = 0100000;
-
-	/** Enough bytes for the two headers of an entry. */
-	private static final int HEADERS = 512;
 
 	private final String name;
 
@@ -64,26 +66,42 @@ public final class Bundle {
 
 	/** Builds the zip with sorted entries, a fixed timestamp and Unix file modes. */
 	public byte[] zip() {
-		// The channel copies its whole content whenever it grows, and it grows in tiny
-		// steps.
-		SeekableInMemoryByteChannel bytes = new SeekableInMemoryByteChannel(
-				this.files.values().stream().mapToInt((file) -> file.bytes().length / 2 + HEADERS).sum());
+		// Hosts and sites share most of their files, so each content is compressed once.
+		Map<byte[], byte[]> compressed = new TreeMap<>(Arrays::compare);
+		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 		try (ZipArchiveOutputStream zip = new ZipArchiveOutputStream(bytes)) {
-			zip.setLevel(Deflater.BEST_SPEED);
 			for (BundleFile file : this.files.values()) {
+				byte[] deflated = compressed.computeIfAbsent(file.bytes(), Bundle::deflate);
+				CRC32 crc = new CRC32();
+				crc.update(file.bytes());
 				ZipArchiveEntry entry = new ZipArchiveEntry(this.name + "/" + file.path());
 				entry.setTimeLocal(TIME);
 				entry.setUnixMode(REGULAR_FILE | file.mode());
 				entry.setSize(file.bytes().length);
-				zip.putArchiveEntry(entry);
-				zip.write(file.bytes());
-				zip.closeArchiveEntry();
+				entry.setMethod(ZipArchiveEntry.DEFLATED);
+				entry.setCompressedSize(deflated.length);
+				entry.setCrc(crc.getValue());
+				zip.addRawArchiveEntry(entry, new ByteArrayInputStream(deflated));
 			}
 			zip.finish();
-			return Arrays.copyOf(bytes.array(), Math.toIntExact(bytes.position()));
+			return bytes.toByteArray();
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException("Writing to memory failed", ex);
+		}
+	}
+
+	private static byte[] deflate(byte[] content) {
+		Deflater deflater = new Deflater(Deflater.BEST_SPEED, true);
+		try (InputStream stream = new DeflaterInputStream(new ByteArrayInputStream(content), deflater,
+				content.length + 1)) {
+			return stream.readAllBytes();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("Reading from memory failed", ex);
+		}
+		finally {
+			deflater.end();
 		}
 	}
 

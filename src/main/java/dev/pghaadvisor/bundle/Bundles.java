@@ -2,13 +2,17 @@ package dev.pghaadvisor.bundle;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.text.Message;
 import org.commonmark.ext.heading.anchor.IdGenerator;
@@ -118,6 +122,25 @@ public final class Bundles {
 		return Cluster.of(plan, components).hosts().stream().flatMap((host) -> files(host).stream()).toList();
 	}
 
+	/** Like {@link #forHosts}, as text by path. Comparing two plans needs no bytes. */
+	public static Map<String, String> hostTexts(ClusterPlan plan, List<Component> components) {
+		Map<String, String> texts = new HashMap<>();
+		for (HostFiles host : Cluster.of(plan, components).hosts()) {
+			texts.putAll(scripts(host));
+			for (PlacedFile file : host.files()) {
+				if (file.content() != null) {
+					texts.put("hosts/" + host.name() + file.path(), file.content());
+				}
+			}
+		}
+		return texts;
+	}
+
+	/** Returns the files to install on one host. */
+	public static List<BundleFile> forHost(ClusterPlan plan, Host host, List<Component> components) {
+		return placed(Cluster.files(new HostView(plan, host), components));
+	}
+
 	private static BundleFile document(String name, byte[] bytes) {
 		if (name.contains("/")) {
 			throw new IllegalArgumentException("Invalid document name: " + name);
@@ -126,17 +149,22 @@ public final class Bundles {
 	}
 
 	private static List<BundleFile> files(HostFiles host) {
-		if (!host.view().platform().installed()) {
-			return placed(host);
-		}
-		String folder = "hosts/" + host.name();
 		List<BundleFile> files = new ArrayList<>();
-		files
-			.add(BundleFile.runnable(folder + "/install.sh", Templates.render("bundle/install", Map.of("host", host))));
-		files.add(BundleFile.runnable(folder + "/preflight.sh",
-				Templates.render("bundle/preflight", Map.of("host", host))));
+		scripts(host).forEach((path, text) -> files.add(BundleFile.runnable(path, text)));
 		files.addAll(placed(host));
 		return files;
+	}
+
+	/** The scripts that install a host, by path. */
+	private static Map<String, String> scripts(HostFiles host) {
+		Map<String, String> scripts = new TreeMap<>();
+		if (host.view().platform().installed()) {
+			for (String name : List.of("install", "preflight")) {
+				scripts.put("hosts/" + host.name() + "/" + name + ".sh",
+						Templates.render("bundle/" + name, Map.of("host", host)));
+			}
+		}
+		return scripts;
 	}
 
 	/** Returns the files to install on a host. */
@@ -162,10 +190,12 @@ public final class Bundles {
 	}
 
 	private static String checksums(List<BundleFile> files) {
+		// Hosts and sites share most of their files.
+		Map<byte[], String> sums = new TreeMap<>(Arrays::compare);
 		return files.stream()
 			.filter((file) -> !GitIgnore.isAt(file.path()))
 			.sorted(Comparator.comparing(BundleFile::path))
-			.map((file) -> Sha256.hex(file.bytes()) + "  " + file.path() + "\n")
+			.map((file) -> sums.computeIfAbsent(file.bytes(), Sha256::hex) + "  " + file.path() + "\n")
 			.collect(Collectors.joining());
 	}
 

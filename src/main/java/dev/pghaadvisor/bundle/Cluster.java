@@ -43,7 +43,7 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 	}
 
 	/** A shared backup host gets the same files from either site's folder. */
-	private static HostFiles files(HostView host, List<Component> all) {
+	static HostFiles files(HostView host, List<Component> all) {
 		ClusterPlan owner = (host.second() && host.is(Role.PGBACKREST) && host.sharedBackupHost())
 				? OtherSite.of(host.plan()).orElseThrow().plan() : host.plan();
 		return HostFiles.of(new HostView(owner, host.host()), components(owner, all));

@@ -25,7 +25,8 @@ final class Templates {
 	}
 
 	static String render(String name, Map<String, Object> values) {
-		StringOutput output = new StringOutput();
+		// Most templates are a few lines, and the default buffer has 8 KB.
+		StringOutput output = new StringOutput(512);
 		ENGINE.render(name + ".jte", values, output);
 		return output.toString();
 	}

@@ -19,6 +19,7 @@ import dev.pghaadvisor.component.addon.Reporting;
 import dev.pghaadvisor.component.patroni.Patroni;
 import dev.pghaadvisor.component.patroni.SuggestedHardware;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.Part;
 import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.Inventory;
@@ -79,6 +80,16 @@ public final class Components {
 	/** The host files in a plan's bundle. */
 	public static List<BundleFile> forHosts(ClusterPlan plan) {
 		return Bundles.forHosts(plan, ALL);
+	}
+
+	/** The text of each host file, by path. */
+	public static Map<String, String> hostTexts(ClusterPlan plan) {
+		return Bundles.hostTexts(plan, ALL);
+	}
+
+	/** The files to install on one host. */
+	public static List<BundleFile> forHost(ClusterPlan plan, Host host) {
+		return Bundles.forHost(plan, host, ALL);
 	}
 
 	/** Returns the {@link Fingerprint} of a plan's files. */

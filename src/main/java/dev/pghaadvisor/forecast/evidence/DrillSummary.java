@@ -1,8 +1,9 @@
 package dev.pghaadvisor.forecast.evidence;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
@@ -136,7 +137,7 @@ public record DrillSummary(Evidence.Drill drill) {
 	}
 
 	static String seconds(double value) {
-		return String.format(Locale.ROOT, "%.1f", value);
+		return BigDecimal.valueOf(value).setScale(1, RoundingMode.HALF_UP).toString();
 	}
 
 	private long numbers(Predicate<Run> which) {

@@ -122,10 +122,10 @@ public final class Measurements {
 	}
 
 	private Stream<Recording> recordings(Shape shape) {
+		String start = shape.platform().id() + "-" + shape.size();
 		return this.files.entrySet()
 			.stream()
-			.filter((file) -> file.getKey().startsWith(shape.platform().id() + "-" + shape.size())
-					&& file.getValue().get().isAbout(shape))
+			.filter((file) -> file.getKey().startsWith(start) && file.getValue().get().isAbout(shape))
 			.map((file) -> new Recording(file.getKey(), file.getValue().get()));
 	}
 

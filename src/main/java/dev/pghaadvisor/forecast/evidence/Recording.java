@@ -26,12 +26,11 @@ public record Recording(String file, Evidence evidence) {
 	 * settings.
 	 */
 	Optional<Forecast> nearest(Forecast forecast, Predicate<Evidence> earlierFiles) {
-		String text = Forecast.NOT_PROVEN + "; nearest: " + this.evidence.timers().words() + ": " + simulated();
 		return this.evidence.drill(forecast.scenario())
-			.map((summary) -> forecast.withEvidence(
-					text + summary.words()
-							+ (earlierFiles.test(this.evidence) ? ", " + Measurements.EARLIER_FILES : ""),
-					EvidenceTable.name(this.file), List.of(), false));
+			.map((summary) -> forecast
+				.withEvidence(Forecast.NOT_PROVEN + "; nearest: " + this.evidence.timers().words() + ": " + simulated()
+						+ summary.words() + (earlierFiles.test(this.evidence) ? ", " + Measurements.EARLIER_FILES : ""),
+						EvidenceTable.name(this.file), List.of(), false));
 	}
 
 	/**

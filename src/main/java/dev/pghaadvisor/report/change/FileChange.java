@@ -1,17 +1,17 @@
 package dev.pghaadvisor.report.change;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 import com.github.difflib.DiffUtils;
-import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,23 +51,23 @@ public record FileChange(String path, String name, Presence presence, int lines,
 		return between(onHosts(first), onHosts(second));
 	}
 
-	private static List<FileChange> between(Map<String, byte[]> one, Map<String, byte[]> other) {
+	private static List<FileChange> between(Map<String, String> one, Map<String, String> other) {
 		Map<String, FileChange> changes = new LinkedHashMap<>();
-		Map<String, byte[]> all = new TreeMap<>(one);
+		Map<String, String> all = new TreeMap<>(one);
 		all.putAll(other);
 		all.keySet().forEach((path) -> {
-			byte[] before = one.get(path);
-			byte[] after = other.get(path);
+			String before = one.get(path);
+			String after = other.get(path);
 			String name = onHost(path);
 			if (after == null) {
-				changes.putIfAbsent(name + Presence.FIRST, new FileChange(path, name, Presence.FIRST, 0,
+				changes.computeIfAbsent(name + Presence.FIRST, (key) -> new FileChange(path, name, Presence.FIRST, 0,
 						lines(Objects.requireNonNull(before)), List.of()));
 			}
 			else if (before == null) {
-				changes.putIfAbsent(name + Presence.SECOND,
-						new FileChange(path, name, Presence.SECOND, lines(after).size(), List.of(), lines(after)));
+				changes.computeIfAbsent(name + Presence.SECOND, (key) -> new FileChange(path, name, Presence.SECOND,
+						lines(after).size(), List.of(), lines(after)));
 			}
-			else if (!Arrays.equals(before, after)) {
+			else if (!before.equals(after)) {
 				changes.computeIfAbsent(name + Presence.CHANGED, (key) -> new FileChange(path, name, Presence.CHANGED,
 						changed(before, after), lines(before), lines(after)));
 			}
@@ -75,18 +75,17 @@ public record FileChange(String path, String name, Presence presence, int lines,
 		return List.copyOf(changes.values());
 	}
 
-	/** Lists every host file as new. */
-	public static List<FileChange> all(Recommendation recommendation) {
-		return between(Map.of(), onHosts(recommendation.plan()));
+	/** Lists Patroni's config on the first database host as new. */
+	public static List<FileChange> patroni(ClusterPlan plan) {
+		return between(Map.of(),
+				Components.forHost(plan, plan.with(Role.POSTGRESQL).get(0))
+					.stream()
+					.filter((file) -> file.path().contains("/etc/patroni/") && file.path().endsWith(".yml"))
+					.collect(Collectors.toMap(BundleFile::path, BundleFile::text)));
 	}
 
-	private static Map<String, byte[]> onHosts(@Nullable ClusterPlan plan) {
-		Map<String, byte[]> files = new TreeMap<>();
-
-		if (plan != null) {
-			Components.forHosts(plan).forEach((file) -> files.put(file.path(), file.bytes()));
-		}
-		return files;
+	private static Map<String, String> onHosts(@Nullable ClusterPlan plan) {
+		return (plan != null) ? Components.hostTexts(plan) : Map.of();
 	}
 
 	/**
@@ -99,7 +98,7 @@ public record FileChange(String path, String name, Presence presence, int lines,
 	}
 
 	/** A deleted line counts as one change. */
-	private static int changed(byte[] before, byte[] after) {
+	private static int changed(String before, String after) {
 		return DiffUtils.diff(lines(before), lines(after))
 			.getDeltas()
 			.stream()
@@ -107,8 +106,8 @@ public record FileChange(String path, String name, Presence presence, int lines,
 			.sum();
 	}
 
-	private static List<String> lines(byte[] file) {
-		return new String(file, StandardCharsets.UTF_8).lines().toList();
+	private static List<String> lines(String file) {
+		return file.lines().toList();
 	}
 
 }

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.web.wizard;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
@@ -32,6 +33,13 @@ record Excerpt(List<Row> rows, boolean onlyComments) {
 	}
 
 	private static List<Row> diff(List<String> before, List<String> after) {
+		// Myers' algorithm takes quadratic time for a new or removed file.
+		if (before.isEmpty() || after.isEmpty()) {
+			return Stream
+				.concat(before.stream().map((line) -> new Row("-", line)),
+						after.stream().map((line) -> new Row("+", line)))
+				.toList();
+		}
 		return UnifiedDiffUtils.generateUnifiedDiff("before", "after", before, DiffUtils.diff(before, after), CONTEXT)
 			.stream()
 			.skip(DIFF_HEADER)

@@ -1,11 +1,13 @@
 package dev.pghaadvisor.bundle;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;
@@ -16,6 +18,8 @@ import dev.pghaadvisor.questionnaire.Questionnaire;
  * missing pair and greedily adds the options that cover the most new pairs.
  */
 public final class Pairwise {
+
+	private static final Map<List<Question>, List<Map<String, String>>> KNOWN = new ConcurrentHashMap<>();
 
 	private final List<Question> questions;
 
@@ -35,16 +39,20 @@ public final class Pairwise {
 	}
 
 	public static List<Map<String, String>> of(Questionnaire questionnaire) {
+		return KNOWN.computeIfAbsent(questionnaire.questions(), (questions) -> cover(questionnaire));
+	}
+
+	private static List<Map<String, String>> cover(Questionnaire questionnaire) {
 		Pairwise pairwise = new Pairwise(questionnaire);
 		List<Map<String, String>> sets = new ArrayList<>();
 		while (!pairwise.missing.isEmpty()) {
-			sets.add(pairwise.next());
+			sets.add(Collections.unmodifiableMap(pairwise.next()));
 		}
-		return sets;
+		return List.copyOf(sets);
 	}
 
 	private Map<String, String> next() {
-		String[] seed = this.missing.stream().sorted().findFirst().orElseThrow().split("[=,]");
+		String[] seed = Collections.min(this.missing).split("[=,]");
 		String[] chosen = new String[this.questions.size()];
 		chosen[Integer.parseInt(seed[0])] = seed[1];
 		chosen[Integer.parseInt(seed[2])] = seed[3];

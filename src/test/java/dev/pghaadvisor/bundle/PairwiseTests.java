@@ -36,6 +36,7 @@ class PairwiseTests {
 	@Test
 	void answersCoverEveryPairOfOptions() {
 		Set<String> met = new HashSet<>();
+		List<String> wanted = new ArrayList<>();
 		this.sets.forEach((set) -> set
 			.forEach((one, left) -> set.forEach((other, right) -> met.add(one + left + " " + other + right))));
 		this.book.questionnaire()
@@ -46,8 +47,9 @@ class PairwiseTests {
 				.filter((other) -> other != one)
 				.forEach((other) -> one.options()
 					.forEach((left) -> other.options()
-						.forEach((right) -> assertThat(met)
-							.contains(one.id() + left.id() + " " + other.id() + right.id())))));
+						.forEach((right) -> wanted.add(one.id() + left.id() + " " + other.id() + right.id())))));
+		// AssertJ would search the whole set for each pair.
+		assertThat(wanted).isNotEmpty().allMatch(met::contains);
 		assertThat(this.sets).hasSizeLessThan(120);
 	}
 

@@ -2,6 +2,7 @@ package dev.pghaadvisor.report;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -39,13 +40,15 @@ class HeadlineTests {
 		.map((answers) -> consult(answers, "hardware"))
 		.toList();
 
+	private static final Map<Recommendation, ReportView> VIEWS = new IdentityHashMap<>();
+
 	@Test
 	void theHeadlineCountsEveryMachine() {
 		clusters().forEach((one) -> {
 			String headline = Wording.headline(one.plan(), false);
 			long counted = number(headline, "(\\d+) (hosts|machines)")
 					+ Stream.of("a witness", "a backup host").filter(headline::contains).count();
-			assertThat(WRITER.view(one).machines()).as(headline).hasSize((int) counted);
+			assertThat(view(one).machines()).as(headline).hasSize((int) counted);
 		});
 	}
 
@@ -55,13 +58,13 @@ class HeadlineTests {
 			.filter((one) -> one.plan().hosts().size() > one.advice().answers().get(HostsAvailable.CHOICE).most());
 		Recommendation threeAndOne = consult(Map.of("hosts", "three", "sites", "distant"), "hardware");
 		assertThat(Stream.concat(tooLarge, Stream.of(threeAndOne)))
-			.allSatisfy((one) -> assertThat(WRITER.view(one).decision().kept("hosts")).isFalse());
+			.allSatisfy((one) -> assertThat(view(one).decision().kept("hosts")).isFalse());
 	}
 
 	@Test
 	void theOutageIsABoundThatJudgesTheLimitAndIsTheSameEverywhere() {
 		planned().filter((one) -> !Forecasts.leaderFailure(one.forecasts()).unbounded()).forEach((one) -> {
-			ReportView view = WRITER.view(one);
+			ReportView view = view(one);
 			ReportView.Tile tile = tile(view, "Write outage");
 			long bound = number(tile.note(), "At most (\\d+) s");
 			long queries = one.advice().answers().option("read-scaling").equals("none") ? 0
@@ -83,7 +86,7 @@ class HeadlineTests {
 	void asynchronousLossIsStatedInSecondsWithItsBytes() {
 		assertThat(clusters().filter((one) -> !one.plan().synchronous().on()).toList()).isNotEmpty()
 			.allSatisfy((one) -> {
-				ReportView.Tile tile = tile(WRITER.view(one), "Data loss if the leader");
+				ReportView.Tile tile = tile(view(one), "Data loss if the leader");
 				assertThat(number(tile.note(), "(\\d+) MB") * 1024 * 1024)
 					.isGreaterThanOrEqualTo(one.plan().maximumLagOnFailover());
 				assertThat(tile.kept())
@@ -93,7 +96,7 @@ class HeadlineTests {
 
 	@Test
 	void availabilityIsCoarseAndNamesWhatItExcludes() {
-		planned().map((one) -> tile(WRITER.view(one), "Estimated availability")).forEach((tile) -> {
+		planned().map((one) -> tile(view(one), "Estimated availability")).forEach((tile) -> {
 			assertThat(tile.value()).matches("(\\d+([.]\\d)?|99[.]95|99[.]99|99[.]999)%");
 			assertThat(tile.wish()).contains("Excludes site and network outages.");
 		});
@@ -104,7 +107,7 @@ class HeadlineTests {
 		planned().forEach((one) -> {
 			assertThat(rules(one)).as(one.given().toString())
 				.doesNotContain("memory-for-connections", "copy-outruns-its-slot");
-			assertThat(WRITER.view(one).brief().hardware()).singleElement()
+			assertThat(view(one).brief().hardware()).singleElement()
 				.asString()
 				.startsWith("Each database host needs " + one.plan().inventory().databaseMemoryGb() + " GB");
 		});
@@ -130,7 +133,7 @@ class HeadlineTests {
 	@Test
 	void aReportWithoutFilesNeverDescribesThem() {
 		assertThat(ALL.stream().filter((one) -> !one.hasBundle()).toList()).isNotEmpty()
-			.allSatisfy((one) -> assertThat(WRITER.view(one).alternatives().notices())
+			.allSatisfy((one) -> assertThat(view(one).alternatives().notices())
 				.allSatisfy((notice) -> assertThat(notice.message() + notice.change())
 					.doesNotContainPattern("(?i)(generated|these) files|the bundle")));
 	}
@@ -138,7 +141,7 @@ class HeadlineTests {
 	@Test
 	void aReportWithoutFailoverSaysSoAndPromisesNoFailoverTime() {
 		assertThat(planned().filter((one) -> one.plan().shape().single()).toList()).isNotEmpty().allSatisfy((one) -> {
-			ReportView view = WRITER.view(one);
+			ReportView view = view(one);
 			assertThat(view.headline()).endsWith(": no automatic failover");
 			assertThat(tile(view, "Write outage").value()).startsWith("until ");
 			assertThat(view.brief().whenTheLeaderDies()).doesNotContainPattern("\\d s");
@@ -153,13 +156,11 @@ class HeadlineTests {
 	@Test
 	void risksAreRankedAndEachFixRemovesItsRisk() {
 		planned().forEach((one) -> {
-			assertThat(WRITER.view(one)
-				.warnings()
+			assertThat(view(one).warnings()
 				.stream()
 				.filter((notice) -> !notice.missed())
 				.map((notice) -> Named.of(Harm.class, notice.harm()))).isSorted();
-			WRITER.view(one)
-				.warnings()
+			view(one).warnings()
 				.stream()
 				.filter((warning) -> warning.fix() != null)
 				.forEach((warning) -> assertThat(
@@ -211,6 +212,10 @@ class HeadlineTests {
 		Map<String, String> all = new HashMap<>(answers);
 		all.put(Derive.KEY, derive);
 		return ADVISOR.consult(all, Map.of());
+	}
+
+	private static ReportView view(Recommendation recommendation) {
+		return VIEWS.computeIfAbsent(recommendation, WRITER::view);
 	}
 
 	private static Stream<Recommendation> planned() {

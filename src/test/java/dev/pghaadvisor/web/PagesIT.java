@@ -7,9 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-import com.deque.html.axecore.args.AxeRunOptions;
-import com.deque.html.axecore.playwright.AxeBuilder;
-import com.deque.html.axecore.results.Rule;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
@@ -39,7 +36,7 @@ class PagesIT extends BrowserTest {
 	 * The axe rules that a theme can break. The remaining rules don't depend on the
 	 * theme.
 	 */
-	private static final List<String> OF_COLOURS = List.of("color-contrast", "link-in-text-block");
+	private static final String[] OF_COLOURS = { "color-contrast", "link-in-text-block" };
 
 	private static final Consumer<Page> NOTHING = (page) -> {
 	};
@@ -115,40 +112,29 @@ class PagesIT extends BrowserTest {
 		return pages;
 	}
 
-	@Test
-	void theShortestPathHasNoAccessibilityViolationsInEitherThemeAndFitsAPhone() {
-		Map<String, Consumer<Page>> pages = pages();
-		pages.keySet().retainAll(List.of("landing", "questions-changed", "advice-simple"));
-		check(pages);
-	}
-
-	@Test
-	void hasNoAccessibilityViolationsInEitherThemeAndFitsAPhone() {
-		check(pages());
-	}
-
 	/**
 	 * Opens each page once, then checks it in light mode, in dark mode and on a phone.
 	 */
-	private void check(Map<String, Consumer<Page>> pages) {
+	@Test
+	void hasNoAccessibilityViolationsInEitherThemeAndFitsAPhone() {
 		Page page = open(still(desktop()));
 		Map<String, Object> problems = new LinkedHashMap<>();
 		Set<Object> sizes = new HashSet<>();
 		Set<Object> typefaces = new HashSet<>();
-		pages.forEach((name, go) -> {
+		pages().forEach((name, go) -> {
 			show(page, ColorScheme.LIGHT, DESKTOP, 800);
 			go.accept(page);
 			picture(page, name);
 			sizes.addAll(styles(page, "fontSize"));
 			typefaces.addAll(styles(page, "fontFamily"));
-			note(problems, name, violations(axe(page)));
+			note(problems, name, Axe.violations(page));
 			show(page, ColorScheme.DARK, DESKTOP, 800);
 			picture(page, name + "-dark");
-			note(problems, name + " in the dark", violations(axe(page).withRules(OF_COLOURS)));
+			note(problems, name + " in the dark", Axe.violations(page, OF_COLOURS));
 			show(page, ColorScheme.LIGHT, PHONE, 740);
 			picture(page, name + "-phone");
 			note(problems, name + " on a phone", tooWide(page));
-			note(problems, name + " under a finger", violations(axe(page).withRules(List.of("target-size"))));
+			note(problems, name + " under a finger", Axe.violations(page, "target-size"));
 		});
 		assertThat(problems).isEmpty();
 		assertThat(sizes).hasSizeBetween(2, 5);
@@ -160,7 +146,7 @@ class PagesIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/");
 		page.evaluate("() => document.querySelector('h1').innerHTML = '<img src=\"data:,\">'");
-		assertThat(new AxeBuilder(page).analyze().getViolations()).extracting(Rule::getId).contains("image-alt");
+		assertThat(Axe.violations(page)).anyMatch((violation) -> violation.startsWith("image-alt "));
 	}
 
 	@Test
@@ -168,9 +154,9 @@ class PagesIT extends BrowserTest {
 		Page page = open(still(desktop()));
 		page.navigate("/");
 		page.evaluate("() => document.querySelector('h1').style.color = '#2b2b2b'");
-		assertThat(violations(axe(page).withRules(OF_COLOURS))).isEmpty();
+		assertThat(Axe.violations(page, OF_COLOURS)).isEmpty();
 		show(page, ColorScheme.DARK, DESKTOP, 800);
-		assertThat(violations(axe(page).withRules(OF_COLOURS))).singleElement().asString().startsWith("color-contrast");
+		assertThat(Axe.violations(page, OF_COLOURS)).singleElement().asString().startsWith("color-contrast");
 	}
 
 	@Test
@@ -281,20 +267,6 @@ class PagesIT extends BrowserTest {
 				"() => [...document.querySelectorAll('body *')].filter(e => e.getBoundingClientRect().right > 361 && !e.closest('.wide')).slice(0, 5).map(e => e.outerHTML.slice(0, 120))"));
 	}
 
-	private static List<String> violations(AxeBuilder axe) {
-		return axe.setLegacyMode(true)
-			.analyze()
-			.getViolations()
-			.stream()
-			.map((rule) -> rule.getId() + " "
-					+ rule.getNodes()
-						.stream()
-						.limit(3)
-						.map((node) -> node.getHtml() + " " + node.getFailureSummary())
-						.toList())
-			.toList();
-	}
-
 	private static Consumer<Page> at(String address) {
 		return NOTHING.andThen((page) -> page.navigate(address));
 	}
@@ -307,13 +279,6 @@ class PagesIT extends BrowserTest {
 	private static void submit(Page page) {
 		create(page);
 		page.waitForLoadState();
-	}
-
-	/** Reporting every passing element would take longer than running the checks. */
-	private static AxeBuilder axe(Page page) {
-		AxeRunOptions options = new AxeRunOptions();
-		options.setResultTypes(List.of("violations"));
-		return new AxeBuilder(page).options(options);
 	}
 
 }

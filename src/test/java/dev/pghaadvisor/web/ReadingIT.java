@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
@@ -135,11 +134,11 @@ class ReadingIT extends BrowserTest {
 			assertThat(changed(page)).containsText("led to the full design");
 			page.waitForTimeout(600);
 			picture(page, "answered-" + theme + (narrow ? "-phone" : ""));
-			assertThat(new AxeBuilder(page).setLegacyMode(true).analyze().getViolations()).isEmpty();
+			assertThat(Axe.violations(page)).isEmpty();
 			page.navigate("/");
 			page.locator(".compare summary").click();
 			picture(page, "presets-" + theme + (narrow ? "-phone" : ""));
-			assertThat(new AxeBuilder(page).setLegacyMode(true).analyze().getViolations()).isEmpty();
+			assertThat(Axe.violations(page)).isEmpty();
 			assertThat((int) page.evaluate("() => document.documentElement.scrollWidth"))
 				.isLessThanOrEqualTo(narrow ? 360 : 1280);
 		}

@@ -90,12 +90,7 @@ class BundleCheckIT {
 	}
 
 	private static void passes(Check check, UnpackedBundle bundle) {
-		// Hosts of one kind have the same Python files.
-		Stream<String> paths = bundle.paths()
-			.stream()
-			.filter(check::reads)
-			.filter((path) -> !(EnumSet.of(Check.PYTHON, Check.PYTHON_MODULE).contains(check)
-					&& path.matches("hosts/[a-z]+[2-9]/.*")));
+		Stream<String> paths = bundle.paths().stream().filter(check::reads).filter((path) -> !bundle.repeats(path));
 		paths.collect(Collectors.groupingBy((path) -> (check.takesSeveral() && !path.startsWith("hosts/")) ? "" : path))
 			.values()
 			.forEach((together) -> {

@@ -145,7 +145,7 @@ class PairwiseIT {
 				.map(Persona::shape)
 				.toList())
 			.anyMatch((shape) -> shape.contains("-external-lb"));
-		System.out.println("Pairwise: " + this.read.size() + " files read, of shapes " + this.shapes);
+		System.out.println("Pairwise: " + this.read.size() + " files and plays read, of shapes " + this.shapes);
 	}
 
 	/**
@@ -229,6 +229,9 @@ class PairwiseIT {
 				if (host != null && check.reads(file.path()) && this.read
 					.add(platform + " " + check + " " + file.path() + COMMENT.matcher(file.text()).replaceAll(""))) {
 					String path = (parts.length == 3) ? "/" + parts[2] : BUNDLE + file.path();
+					if (check == Check.PLAYBOOK && !hasNewPlay(platform, bundle, file)) {
+						continue;
+					}
 					if (host == person && check.takesSeveral()) {
 						together.computeIfAbsent(check, (first) -> new ArrayList<>()).add(path);
 					}
@@ -249,6 +252,17 @@ class PairwiseIT {
 		together
 			.forEach((check, paths) -> note(timed(check.name(), () -> check.of(person, paths.toArray(String[]::new))),
 					check + " about " + paths, answers));
+	}
+
+	/**
+	 * Ansible checks each play by itself, against the inventory's groups. Generated
+	 * playbooks mostly combine the same plays.
+	 */
+	private boolean hasNewPlay(Platform platform, Bundle bundle, BundleFile playbook) {
+		Map<?, ?> inventory = new Yaml().load(bundle.file("inventory.yml").text());
+		Set<?> groups = map(map(inventory, "all"), "children").keySet();
+		List<?> plays = new Yaml().load(playbook.text());
+		return this.read.addAll(plays.stream().map((play) -> platform + " " + groups + " " + play).toList());
 	}
 
 	/** Extracts the PostgreSQL settings from a Patroni config file. */

@@ -103,6 +103,13 @@ public final class UnpackedBundle implements AutoCloseable {
 		return List.copyOf(this.bundle.files().keySet());
 	}
 
+	/** Returns whether the first host of the same kind has an identical file. */
+	boolean repeats(String path) {
+		String first = path.replaceFirst("^(?<kind>hosts/[a-z]+)[2-9]/", "${kind}1/");
+		return !first.equals(path) && this.bundle.files().containsKey(first)
+				&& this.bundle.file(first).text().equals(this.bundle.file(path).text());
+	}
+
 	/** Adds text to a file, runs the check, and restores the file. */
 	Output broken(String pathInBundle, String breakage, Check check) {
 		Path file = rootOf(pathInBundle).file(pathOf(pathInBundle));

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Forecasts {
 
 	/** Version of the formulas, saved in each lab recording. */
-	public static final String MODEL = "9";
+	public static final String MODEL = "10";
 
 	/**
 	 * The longest time that a pool waits between connection attempts, in seconds.
@@ -42,10 +42,13 @@ public final class Forecasts {
 	static final int REPLICA_RETRY = 5;
 
 	/**
-	 * The usual seconds until then after a switchover or a crash. The suite modes
-	 * compares switchovers with and without quorum commit.
+	 * The usual seconds that a switchover waits for each replica that confirms commits.
+	 * This figure and the next are fitted to the presets' recordings.
 	 */
-	private static final int REPLICA_FOLLOWS = 3;
+	private static final int REPLICA_FOLLOWS = 4;
+
+	/** The usual seconds that the first replica takes after a crash. */
+	private static final int REPLICA_FOLLOWS_CRASH = 2;
 
 	private static final List<Scenario> DECIDING = Stream.of(Event.values())
 		.flatMap((event) -> Stream.ofNullable(event.scenario()))
@@ -177,8 +180,14 @@ public final class Forecasts {
 		return Outage.bounded(
 				outage.span()
 					.then((standbys < mode.nodeCount()) ? new Span(0, 0.5 * loop.worst(), 2 * loop.worst())
-							: new Span(0, (lost == 0) ? REPLICA_FOLLOWS : 1, REPLICA_RETRY)),
+							: (lost == 0) ? following(scenario, mode.nodeCount()) : new Span(0, 1, REPLICA_RETRY)),
 				outage.how() + " " + Messages.text("outage.quorum-follows"));
+	}
+
+	/** The wait for the confirming replicas after a switchover or a crash. */
+	private static Span following(Scenario scenario, int replicas) {
+		int first = (scenario == Scenario.SWITCHOVER) ? REPLICA_FOLLOWS : REPLICA_FOLLOWS_CRASH;
+		return new Span(0, first + (replicas - 1) * REPLICA_FOLLOWS, replicas * REPLICA_RETRY);
 	}
 
 	private static Forecast forecast(Scenario scenario, Shape shape, Outages outages, Outage outage) {

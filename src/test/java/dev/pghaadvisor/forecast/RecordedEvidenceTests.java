@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.CurrentFigures;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
@@ -36,17 +37,8 @@ class RecordedEvidenceTests {
 
 	/** Reasons for accepted failures, each for one run and one broken promise. */
 	private static final Map<String, String> EXCUSED = Map.ofEntries(Map.entry(
-			"debian-13-full-3-defaults.json switchover, run 3: the median of 8.29 s is more than 2.0 s from 6.1 s expected",
-			"All three runs are within the forecast, on two fully loaded cores."),
-			Map.entry(
-					"debian-13-full-4w-preset-payments.json postgres_crash, run 2: the median of 9.62 s is more than 2.0 s from 7.1 s expected",
-					"All three runs are within the forecast, on two fully loaded cores."),
-			Map.entry(
-					"debian-13-full-4w-preset-payments.json switchover, run 3: the outage of 15.14 s is not within 1.0 to 14.6 s",
-					"The lab's two cores had a load average of 20."),
-			Map.entry(
-					"debian-13-full-4w-preset-payments.json switchover, run 2: the median of 13.00 s is more than 2.0 s from 6.1 s expected",
-					"The lab's two cores had a load average of 20."),
+			"debian-13-full-4w-preset-payments.json postgres_crash, run 1: the outage of 15.29 s is not within -0.2 to 13.6 s",
+			"Its formulas allowed for one confirming replica, and this cluster has two. Today's bound covers the run."),
 			Map.entry(
 					"debian-13-full-8-preset-shop.json restart_all, run 1: The cluster was not healthy again within 240 s.",
 					"In the first run, a replica replayed past the fork from the archive. That run had no pg-ha-divergence.timer yet."),
@@ -94,6 +86,22 @@ class RecordedEvidenceTests {
 									.drill(scenario)
 									.filter((drill) -> drill.runs() >= 3)
 									.isPresent()));
+			});
+	}
+
+	@Test
+	void noRunOfTodaysFilesExceedsTodaysForecast() {
+		Advisor advisor = new Advisor(EvidenceJudge.BOOK, RECORDINGS);
+		assertThat(CurrentFigures.of(advisor).clusters()).map(CurrentFigures.Cluster::evidence)
+			.filteredOn(Evidence::asShipped)
+			.isNotEmpty()
+			.allSatisfy((evidence) -> {
+				for (Forecast forecast : Forecasts.of(advisor.evaluate(evidence.answers(), Map.of()).plan())) {
+					evidence.drill(forecast.scenario())
+						.ifPresent((summary) -> assertThat(summary.drill().runs()).filteredOn(Run::forecast)
+							.isNotEmpty()
+							.allMatch((run) -> run.outageSeconds() <= forecast.worst()));
+				}
 			});
 	}
 

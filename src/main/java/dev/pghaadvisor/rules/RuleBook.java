@@ -6,14 +6,19 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.function.SingletonSupplier;
+
 /** The validated rules loaded from one folder. */
 public final class RuleBook {
+
+	private static final Supplier<RuleBook> BUNDLED = SingletonSupplier.of(RuleBook::readBundled);
 
 	private final Questionnaire questionnaire;
 
@@ -84,6 +89,10 @@ public final class RuleBook {
 	 * @throws IllegalStateException if the files are inconsistent
 	 */
 	public static RuleBook bundled() {
+		return BUNDLED.get();
+	}
+
+	private static RuleBook readBundled() {
 		try {
 			return new RuleBookReader(RuleFiles.bundled(), List.of()).read();
 		}

@@ -186,7 +186,7 @@ class BrokenLinkTests {
 		int port = 10_000 + random.nextInt(20_000);
 		for (String usual : List.of("5432", "6432", "8008", "2379", "2380", "2181", "5000", "7000")) {
 			port += 1 + random.nextInt(999);
-			changes.put("(?<=:|port |port=|port = )" + usual + "\\b", String.valueOf(port));
+			changes.put(usual + "\\b(?<=(?::|port |port=|port = )" + usual + ")", String.valueOf(port));
 		}
 		Map<String, String> other = new TreeMap<>(files);
 		changes.forEach((from, to) -> other.replaceAll((path, text) -> text.replaceAll(from, to)));

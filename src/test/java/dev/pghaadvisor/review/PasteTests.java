@@ -161,7 +161,10 @@ class PasteTests {
 			"[global]\n|pg1-path=/#\n[s#]\n", "fsync = off\n|a# = 1\n",
 			"services:\n  a:\n    environment:\n|      PATRONI_ETCD_A#: b\n", "[databases]\n|d# = host=10.0.0.1\n" })
 	void tenTimesTheInputCostsAboutTenTimesAsMuch(String pattern) {
-		assertThat(nanoseconds(pattern, 1_900_000)).isLessThan(30 * nanoseconds(pattern, 190_000));
+		long limit = 30 * Math.min(nanoseconds(pattern, 190_000), nanoseconds(pattern, 190_000));
+		long first = nanoseconds(pattern, 1_900_000);
+		// The better of two runs counts, so a second one is only needed after a slow one.
+		assertThat((first < limit) ? first : nanoseconds(pattern, 1_900_000)).isLessThan(limit);
 	}
 
 	private static long nanoseconds(String pattern, int bytes) {
@@ -170,13 +173,9 @@ class PasteTests {
 		for (int number = 0; paste.length() < bytes; number++) {
 			paste.append(parts[1].replace("#", String.valueOf(number)));
 		}
-		long best = Long.MAX_VALUE;
-		for (int round = 0; round < 2; round++) {
-			long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-			assertThat(Reviews.of(paste.toString()).files()).hasSize(1);
-			best = Math.min(best, ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start);
-		}
-		return best;
+		long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+		assertThat(Reviews.of(paste.toString()).files()).hasSize(1);
+		return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start;
 	}
 
 }

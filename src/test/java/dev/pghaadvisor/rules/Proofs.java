@@ -2,6 +2,7 @@ package dev.pghaadvisor.rules;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +127,7 @@ final class Proofs {
 	 */
 	List<String> deadRules() {
 		List<Rule> pending = new ArrayList<>(this.book.rules());
-		Map<Rule, boolean[][]> allowed = new HashMap<>();
+		Map<Rule, boolean[][]> allowed = new IdentityHashMap<>();
 		pending.forEach((rule) -> allowed.put(rule, allowed(rule)));
 		int[] digits = new int[this.questions.size()];
 		for (int combination = 0; combination < combinations() && !pending.isEmpty(); combination++) {

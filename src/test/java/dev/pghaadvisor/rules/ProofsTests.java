@@ -181,7 +181,7 @@ class ProofsTests {
 		List<Rule> rules = new ArrayList<>(BOOK.rules());
 		rules.add(new Rule("says-otherwise", "settings.yaml", ttl.when(), ttl.design(), ttl.failover(),
 				List.of(new Effect.SetValue("ttl", "30")), "It disagrees.", ttl.sources(), ttl.traits()));
-		assertThat(PROOFS.settings(new Resolver(BOOK.resolver().declarations(), rules)))
+		assertThat(PROOFS.settings(onlyTtl(BOOK, rules)))
 			.anySatisfy((wrong) -> assertThat(wrong).startsWith("ttl is set to"));
 	}
 
@@ -191,7 +191,13 @@ class ProofsTests {
 		texts.computeIfPresent("settings.yaml",
 				(name, text) -> text.replace("[\"20\", \"30\"]", "[\"20\", \"25\", \"30\"]"));
 		RuleBook book = new RuleBookReader(new RuleFiles(texts, RuleFiles.OF_OPTIONS, Set.of()), List.of()).read();
-		assertThat(new Proofs(book).settings(book.resolver())).containsExactly("ttl is never 25");
+		assertThat(new SettingsProof(book).check(onlyTtl(book, book.rules()))).containsExactly("ttl is never 25");
+	}
+
+	/** The other settings are unchanged, and already proved. */
+	private static Resolver onlyTtl(RuleBook book, List<Rule> rules) {
+		return new Resolver(book.resolver().declarations().stream().filter((one) -> one.key().equals("ttl")).toList(),
+				rules);
 	}
 
 	private static Proofs broken(String file, String rule) throws RuleFileException {

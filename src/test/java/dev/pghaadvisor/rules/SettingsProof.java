@@ -52,10 +52,10 @@ final class SettingsProof {
 			// Resolve only this setting, because the others would dominate the run time.
 			Resolver alone = new Resolver(List.of(declaration), resolver.setting(declaration.key()));
 			for (Map<String, String> combination : combinations) {
+				Answers answers = Answers.of(this.book.questionnaire(), combination);
 				for (Design design : Design.values()) {
 					for (Failover failover : Failover.values()) {
-						one(alone, declaration, Answers.of(this.book.questionnaire(), combination), design, failover,
-								seen, wrong);
+						one(alone, declaration, answers, design, failover, seen, wrong);
 					}
 				}
 			}

@@ -7,13 +7,10 @@ import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.text.Messages;
-
-import org.springframework.util.function.SingletonSupplier;
 
 /** Renders a value in the reader's language. Text without a translation stays English. */
 final class Translator {
@@ -24,8 +21,6 @@ final class Translator {
 	private final RuleBook rules;
 
 	private final BiConsumer<Language, String> unknown;
-
-	private final Supplier<RuleBook> shipped = SingletonSupplier.of(RuleBook::bundled);
 
 	/**
 	 * @param rules the rules that the site runs
@@ -56,7 +51,7 @@ final class Translator {
 			return message.in(locale);
 		}
 		return book(language).known(message.english())
-			.or(() -> this.rules.version().equals(this.shipped.get().version()) ? message.in(locale)
+			.or(() -> this.rules.version().equals(RuleBook.bundled().version()) ? message.in(locale)
 					: Optional.empty());
 	}
 
@@ -69,7 +64,7 @@ final class Translator {
 		Phrasebook book = new Phrasebook(Phrasebook.read(language),
 				(sentence) -> this.unknown.accept(language, sentence));
 		Locale locale = Locale.forLanguageTag(language.id());
-		RuleTexts.of(this.shipped.get())
+		RuleTexts.of(RuleBook.bundled())
 			.forEach((key, text) -> new Message(key, List.of(), text).in(locale)
 				.ifPresent((translated) -> book.learn(text, translated)));
 		ResourceBundle english = ResourceBundle.getBundle(Messages.SENTENCES, Locale.ROOT);

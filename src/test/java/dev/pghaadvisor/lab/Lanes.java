@@ -11,6 +11,8 @@ public final class Lanes {
 
 	public static final int SECOND_LONGEST = Integer.MAX_VALUE;
 
+	public static final int THIRD_LONGEST = SECOND_LONGEST - 1;
+
 	private Lanes() {
 	}
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.zip.ZipFile;
 
 import dev.pghaadvisor.lab.Lab;
+import dev.pghaadvisor.lab.Lanes;
 import dev.pghaadvisor.lab.machine.Enclosure;
 import dev.pghaadvisor.support.Cache;
 import dev.pghaadvisor.support.Heavy;
@@ -17,6 +18,7 @@ import dev.pghaadvisor.support.Requires;
 import dev.pghaadvisor.support.WorkingTree;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -26,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests that the Dockerfile builds from a clean copy and that the image works. */
 @Lab
 @Requires({ Requirement.LAB, Requirement.CONTAINER })
+@Order(Lanes.THIRD_LONGEST)
 @Heavy
 class ContainerIT {
 

@@ -76,7 +76,10 @@ public record FileChange(String path, String name, Presence presence, int lines,
 	}
 
 	/** Lists Patroni's config on the first database host as new. */
-	public static List<FileChange> patroni(ClusterPlan plan) {
+	public static List<FileChange> patroni(@Nullable ClusterPlan plan) {
+		if (plan == null) {
+			return List.of();
+		}
 		return between(Map.of(),
 				Components.forHost(plan, plan.with(Role.POSTGRESQL).get(0))
 					.stream()

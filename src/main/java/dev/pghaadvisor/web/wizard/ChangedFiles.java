@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.report.change.FileChange;
@@ -56,8 +55,8 @@ record ChangedFiles(String title, List<Line> files, int more) {
 	/** Patroni's config, which the panel shows until an answer changes a file. */
 	static List<Line> unchanged(Recommendation recommendation, Map<String, String> answers) {
 		String end = GivenAnswers.link("", answers);
-		return Stream.ofNullable(recommendation.plan())
-			.flatMap((plan) -> FileChange.patroni(plan).stream())
+		return FileChange.patroni(recommendation.plan())
+			.stream()
 			.map((file) -> new Line(file.name(), "", "/advice/files/" + file.path() + end,
 					"/advice/raw/" + file.path() + end, Excerpt.whole(file.after())))
 			.toList();

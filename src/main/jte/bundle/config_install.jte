@@ -33,10 +33,13 @@ check_host() {
 ${cluster.byHost("config_check")}
 }
 
+check_postgresql() {
+${cluster.byHost("config_postgresql")}
+}
+
 check_unused() {
-	data=$(find /var/lib/postgresql/ /var/lib/pgsql/ /var/lib/etcd/ /var/lib/pgbackrest/ -maxdepth 3 \
-		'(' -name PG_VERSION -o -name member -o -name backup.info ')' 2>/dev/null | head -n 1)
-	[ -z "$data" ] || complain "$(dirname "$data") contains data: use a new host, or move that folder elsewhere"
+	data=$(find /var/lib/etcd/ /var/lib/pgbackrest/ -maxdepth 3 '(' -name member -o -name backup.info ')' 2>/dev/null | head -n 1)
+	[ -z "$data" ] || complain "$(dirname "$data") contains data: use a new host. If you don't need the data, delete that folder"
 	for service in patroni etcd haproxy keepalived pgbouncer; do
 		! systemctl -q is-active "$service" || complain "$service is already running: use a new host"
 	done
@@ -91,6 +94,7 @@ folder=./$host
 case $* in
 "")
 	check_host
+	[ -e $state/copied ] || check_postgresql
 	[ -e $state/begun ] || check_unused
 	each_file require
 	[ ! -e $state/copied ] || each_file compare

@@ -17,7 +17,7 @@ This guide explains each command in the [README](README.md).
 ## Before you start
 
 - **Every host** runs ${cluster.platform().title()} at the address listed in the [README](README.md). The hosts need python3, synchronised clocks and an apt source for their packages.@if(cluster.etcdV2()) The etcd hosts' clocks must agree within a second, because etcd's v2 API uses the system clock to expire locks.@endif Each host also needs sudo unless you log in as root.
-- **Database hosts** have ${cluster.plan().inventory().databaseMemoryGb()} GB of RAM, ${cluster.plan().inventory().databaseCores()} cores and ${cluster.plan().inventory().walDiskGb()} GB for WAL in addition to the data. The network between them runs at ${cluster.plan().inventory().databaseLinkMbit()} Mbit/s. The PostgreSQL settings assume this hardware. `site.yml` rejects a host with too little RAM to start PostgreSQL and reports any other shortfall. The playbook doesn't measure network speed. If your hosts differ, enter their specs in the advisor and regenerate the files.
+- **Database hosts** must not have a PostgreSQL cluster yet, even an empty one. They have ${cluster.plan().inventory().databaseMemoryGb()} GB of RAM, ${cluster.plan().inventory().databaseCores()} cores and ${cluster.plan().inventory().walDiskGb()} GB for WAL in addition to the data. The network between them runs at ${cluster.plan().inventory().databaseLinkMbit()} Mbit/s. The PostgreSQL settings assume this hardware. `site.yml` rejects a host with too little RAM to start PostgreSQL and reports any other shortfall. The playbook doesn't measure network speed. If your hosts differ, enter their specs in the advisor and regenerate the files.
 @for(String lines : cluster.chapters(Snippet.README_NETWORK))
 ${lines}
 @endfor

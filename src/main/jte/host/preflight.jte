@@ -1,4 +1,5 @@
 @import dev.pghaadvisor.component.Packages
+@import dev.pghaadvisor.plan.network.Ports
 @param dev.pghaadvisor.bundle.HostFiles host
 !{var moving = host.view().platform().pgdg() || host.view().platform().distribution().testing();}
 # The files were written for these versions. In other versions, the same setting might mean something
@@ -86,8 +87,12 @@ if [ ! -d "$claim" ]; then
 	@endif
 	for port in ${host.view().guardedPorts().replace(",", "")}; do
 		listener=$(ss -Hltnp "sport = :$port" | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1)
+		@if(host.postgresql())
+		# The check for another PostgreSQL covers this port.
+		[ "$port" != ${Ports.POSTGRESQL} ] || continue
+		@endif
 		case $listener in
-		"" | etcd | patroni | postgres | haproxy | keepalived${host.view().addOns().pooled() ? " | pgbouncer" : ""}${host.view().addOns().monitoring() ? " | prometheus-*" : ""}) ;;
+		"" | etcd | patroni | haproxy | keepalived${host.view().addOns().pooled() ? " | pgbouncer" : ""}${host.view().addOns().monitoring() ? " | prometheus-*" : ""}) ;;
 		*) complain "port $port is used by $listener: stop that program, or use another host" ;;
 		esac
 	done

@@ -4,32 +4,10 @@
 @param dev.pghaadvisor.bundle.HostFiles host
 !{var assumed = host.view().plan().inventory();}
 @if(host.postgresql())
-# The empty cluster that the package creates is stopped later and left in place. A cluster that contains databases
-# belongs to another application. A stopped cluster might contain databases too.
-if command -v pg_lsclusters >/dev/null; then
-	clusters=$(pg_lsclusters -h)
-	while read -r version name port status _; do
-		case $status in
-		"") continue ;;
-		online*) ;;
-		*)
-			[ -d "$claim" ] || complain "PostgreSQL $version/$name is stopped, so its databases can't be checked: start it, drop it with pg_dropcluster, or use another host"
-			continue
-			;;
-		esac
-		others=$(cd / && runuser -u postgres -- psql -XAtq -p "$port" -d postgres -c \
-			"SELECT count(*) FROM pg_database WHERE datname NOT IN ('postgres', 'template0', 'template1')")
-		[ "$others" = 0 ] || complain "PostgreSQL $version/$name contains databases: move them away, or use another host"
-	done <<-CLUSTERS
-		$clusters
-	CLUSTERS
-fi
-data=${host.view().postgresDataDir()}
-if [ ! -d "$claim" ] && [ -d "$data" ] && [ -n "$(ls -A "$data")" ]; then
-	complain "$data contains data from an earlier cluster: delete it, or move it elsewhere if you might need it"
-fi
+@template.patroni.other_postgresql(host = host.view(), again = true)
 
 # Files for another major version would point Patroni at an empty or outdated data directory.
+data=${host.view().postgresDataDir()}
 used=$(sed -n 's,^  data_dir: \(/var/lib/postgresql/[0-9]*/patroni\)$,\1,p' /etc/patroni/config.yml 2>/dev/null || true)
 used=@raw${used:-$data}@endraw
 if [ "$purpose" != upgrade ]; then

@@ -123,19 +123,6 @@
         argv: "{{ ['getent', 'passwd'] + here.users }}"
       changed_when: false
 
-    - name: List PostgreSQL clusters created by the package
-      ansible.builtin.command: pg_lsclusters -h
-      register: clusters
-      changed_when: false
-      when: "'postgresql' in here.roles"
-      check_mode: false
-
-    - name: Stop those clusters, but leave them in place
-      ansible.builtin.systemd_service:
-        name: "postgresql@{{ item.split()[0] }}-{{ item.split()[1] }}.service"
-        state: stopped
-      loop: "{{ clusters.stdout_lines | default([]) | select('search', ' online') }}"
-
     - name: Make sure that only Patroni starts PostgreSQL
       ansible.builtin.systemd_service:
         name: postgresql@.service

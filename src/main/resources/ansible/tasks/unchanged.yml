@@ -20,7 +20,6 @@
       {% if 'postgresql' in own.roles %}
       [ ! -e /var/lib/pg-ha/held ]
       [ "$(readlink /etc/systemd/system/postgresql@.service)" = /dev/null ]
-      if pg_lsclusters -h | grep -q ' online'; then exit 1; fi
       {{ topology.patroni.curl }} -fs -m 3 -o /dev/null {{ own.patroni_url }}/health
       {% endif %}
       {% if 'etcd' in own.roles %}

@@ -225,7 +225,8 @@ class BundleCheckIT {
 		assertThat(preflight(host, "mv /etc/pg-ha /root/claim; ").text())
 			.contains("belongs to another installation: move it elsewhere");
 		host.script("rm -rf /etc/pg-ha; mv /root/claim /etc/pg-ha").run().orThrow();
-		assertThat(preflight(host, STOPPED_CLUSTER).text()).contains("PostgreSQL 17/main is stopped", "pg_dropcluster");
+		assertThat(preflight(host, STOPPED_CLUSTER).text()).contains("would disable PostgreSQL 17/main",
+				"pg_dropcluster");
 		host.script("tar -xPf /root/files.tar; rm /usr/local/bin/pg_lsclusters; data=/var/lib/postgresql/17/patroni; "
 				+ "mkdir -p $data; echo 17 >$data/PG_VERSION")
 			.run()

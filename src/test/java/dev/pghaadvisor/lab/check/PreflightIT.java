@@ -12,12 +12,14 @@ import dev.pghaadvisor.lab.machine.Image;
 import dev.pghaadvisor.lab.machine.Network;
 import dev.pghaadvisor.lab.machine.Root;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.support.Output;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,6 +31,17 @@ class PreflightIT {
 	/** A plan with hardware requirements that every test machine meets. */
 	private static final ClusterPlan PLAN = Persona.MONITORING
 		.plan(Map.of("databaseMemoryGb", 1, "databaseCores", 1, "walDiskGb", 1));
+
+	/** Shell functions that give a host its own PostgreSQL. */
+	private static final String SERVERS = """
+			cd /
+			debian() { pg_createcluster 17 main "$@" -- --no-sync >/dev/null; }
+			start() { pg_ctlcluster 17 main start >/dev/null 2>&1; }
+			create() { install -d -o postgres "$1"; runuser -u postgres -- /usr/lib/postgresql/17/bin/initdb -N "$1" >/dev/null 2>&1; }
+			run() { runuser -u postgres -- /usr/lib/postgresql/17/bin/pg_ctl start -D "$1" -l "$1/log" -o "-p $2" >/dev/null; }
+			mask() { ln -s /dev/null /etc/systemd/system/postgresql@.service; }
+			install -d -o postgres /run/postgresql
+			""";
 
 	private static Enclosure enclosure;
 
@@ -47,7 +60,13 @@ class PreflightIT {
 
 	@AfterEach
 	void forget() {
-		host.script("rm -rf /etc/pg-ha").run().orThrow();
+		prepare(host,
+				"""
+						for pid in /var/lib/postgresql/17/*/postmaster.pid /srv/data/postmaster.pid; do
+							[ ! -e $pid ] || runuser -u postgres -- /usr/lib/postgresql/17/bin/pg_ctl stop -m immediate -D ${pid%/*}
+						done
+						rm -rf /etc/pg-ha /etc/postgresql/17 /var/lib/postgresql/17 /srv/data /etc/systemd/system/postgresql@.service
+						""");
 	}
 
 	@AfterAll
@@ -251,6 +270,75 @@ class PreflightIT {
 		host.script("kill $(cat /root/pid); rm -r /root/pid /var/lib/etcd/main /var/lib/postgresql/17/patroni")
 			.run()
 			.orThrow();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					debian; start                              | would disable PostgreSQL 17/main
+					debian -d /srv/data -p 5440; start         | pg_dropcluster --stop 17 main
+					debian -d /srv/data --start-conf manual    | would disable PostgreSQL 17/main
+					create /srv/data; run /srv/data 5432       | another server listens on port 5432
+					create /srv/data; run /srv/data 5440       | another server listens on port 5440
+					create /srv/data; mkdir /var/lib/postgresql/17; ln -s /srv/data /var/lib/postgresql/17/main | 17/main contains data
+					create /var/lib/postgresql/17/patroni      | contains data from an earlier cluster
+					""")
+	void bothInstallersRefuseANewDatabaseHost(String server, String complaint) throws IOException {
+		prepare(host, server);
+		Output full = preflight();
+		assertThat(full.failed()).isTrue();
+		assertThat(full.text().lines()).singleElement().asString().contains(complaint, "another host");
+		assertThat(smallZip(host, PLAN)).contains(full.text().strip());
+		assertThat(host.file("/etc/pg-ha")).doesNotExist();
+	}
+
+	@Test
+	void aWitnessCanRunBesideAServer() throws IOException {
+		ClusterPlan plan = Persona.OFFICE.plan();
+		network.plug("witness1", plan.hosts().get(2).address() + "/24");
+		Root witness = enclosure.root("witness1", Image.tools(plan.shape().platform()));
+		Files.write(witness.file("/root/preflight.sh"),
+				Components.bundle(plan, Map.of()).file("hosts/witness1/preflight.sh").bytes());
+		prepare(witness, "debian; start");
+		assertThat(witness.script("sh /root/preflight.sh -").within(60).run().orThrow()).isEqualTo("claimed\n");
+		assertThat(smallZip(witness, plan).lines()).singleElement().asString().contains("is missing");
+		prepare(witness, "pg_ctlcluster 17 main stop");
+		network.unplug("witness1");
+	}
+
+	@Test
+	void aWitnessBecomesADatabaseHostOnceItsServerIsRetired() {
+		prepare(host, "mkdir /etc/pg-ha; debian; start");
+		assertThat(preflight().text()).contains("would disable PostgreSQL 17/main", "start.conf");
+		prepare(host, "pg_ctlcluster 17 main stop");
+		assertThat(preflight().text()).contains("would disable PostgreSQL 17/main");
+		prepare(host, "echo manual >/etc/postgresql/17/main/start.conf");
+		assertThat(preflight().orThrow()).isEmpty();
+	}
+
+	/** Earlier releases stopped the package's cluster, and left it in place. */
+	@Test
+	void anInstalledHostPassesUnlessAnotherServerHasItsPort() {
+		prepare(host, "mkdir /etc/pg-ha; mask; debian; start");
+		assertThat(preflight().text()).contains("another server listens on port 5432");
+		prepare(host, "pg_ctlcluster 17 main stop; data=/var/lib/postgresql/17/patroni; create $data; run $data 5432");
+		assertThat(preflight().orThrow()).isEmpty();
+	}
+
+	private static void prepare(Root root, String commands) {
+		root.script(SERVERS + commands).within(180).run().orThrow();
+	}
+
+	/** The host's folder is missing, so the script always stops after its checks. */
+	private static String smallZip(Root root, ClusterPlan plan) throws IOException {
+		ClusterPlan small = Components.plan(plan.advice(), plan.shape().with(BundleKind.CONFIGS), plan.inventory());
+		Files.write(root.file("/root/install.sh"), Components.bundle(small, Map.of()).file("install.sh").bytes());
+		// In a chroot, systemctl calls every service active.
+		return root.script(
+				"mkdir -p /root/bin; ln -sf /bin/false /root/bin/systemctl; PATH=/root/bin:$PATH sh /root/install.sh")
+			.within(60)
+			.run()
+			.text();
 	}
 
 	private static void assertRefused(String... complaints) {

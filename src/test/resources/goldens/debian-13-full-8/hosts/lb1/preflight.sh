@@ -125,7 +125,7 @@ if [ ! -d "$claim" ]; then
 	for port in 5000 5001 7000; do
 		listener=$(ss -Hltnp "sport = :$port" | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1)
 		case $listener in
-		"" | etcd | patroni | postgres | haproxy | keepalived) ;;
+		"" | etcd | patroni | haproxy | keepalived) ;;
 		*) complain "port $port is used by $listener: stop that program, or use another host" ;;
 		esac
 	done

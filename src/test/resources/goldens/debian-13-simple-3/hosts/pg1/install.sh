@@ -88,12 +88,7 @@ if [ -n "$missing" ]; then
 fi
 id -u etcd >/dev/null || die "the packages did not create the user etcd"
 id -u postgres >/dev/null || die "the packages did not create the user postgres"
-# Stop the package's own cluster and leave it in place. preflight.sh has checked that it is empty.
-pg_lsclusters -h | while read -r version name _ status _; do
-	case $status in online*) ;; *) continue ;; esac
-	systemctl stop "postgresql@$version-$name.service"
-	echo "stopped the package's own cluster $version/$name"
-done
+# Only Patroni starts PostgreSQL.
 if [ "$(systemctl is-enabled postgresql@.service 2>/dev/null)" != masked ]; then
 	systemctl mask --quiet postgresql@.service
 	changed=yes

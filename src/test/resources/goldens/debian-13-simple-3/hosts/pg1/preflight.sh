@@ -182,8 +182,10 @@ done
 if [ ! -d "$claim" ]; then
 	for port in 5432 8008 2379 2380; do
 		listener=$(ss -Hltnp "sport = :$port" | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1)
+		# The check for another PostgreSQL covers this port.
+		[ "$port" != 5432 ] || continue
 		case $listener in
-		"" | etcd | patroni | postgres | haproxy | keepalived) ;;
+		"" | etcd | patroni | haproxy | keepalived) ;;
 		*) complain "port $port is used by $listener: stop that program, or use another host" ;;
 		esac
 	done
@@ -194,32 +196,43 @@ if [ ! -d "$claim" ] && [ -d /var/lib/etcd/main/member ]; then
 	complain "/var/lib/etcd/main contains data from an earlier cluster: delete it, or move it elsewhere if you might need it"
 fi
 
-# The empty cluster that the package creates is stopped later and left in place. A cluster that contains databases
-# belongs to another application. A stopped cluster might contain databases too.
-if command -v pg_lsclusters >/dev/null; then
-	clusters=$(pg_lsclusters -h)
-	while read -r version name port status _; do
-		case $status in
-		"") continue ;;
-		online*) ;;
-		*)
-			[ -d "$claim" ] || complain "PostgreSQL $version/$name is stopped, so its databases can't be checked: start it, drop it with pg_dropcluster, or use another host"
+# The installation masks PostgreSQL's own service and closes ports, which would disable another server on this host.
+# A server that looks empty or is stopped might still be in use.
+other_postgresql() {
+	instead="use another host, and import the data from this one"
+	pg_lsclusters -h -s 2>/dev/null | while read -r version name _ status _; do
+		if [ -d "$claim" ]; then
+			# Earlier releases left the package's cluster in place. A witness can keep a server that was imported.
+			[ "$(readlink /etc/systemd/system/postgresql@.service)" != /dev/null ] || continue
+			case $status in down*,manual* | down*,disabled*) continue ;; esac
+			echo "the installation would disable PostgreSQL $version/$name: once you have imported its data, stop it, and write manual into /etc/postgresql/$version/$name/start.conf"
 			continue
-			;;
-		esac
-		others=$(cd / && runuser -u postgres -- psql -XAtq -p "$port" -d postgres -c \
-			"SELECT count(*) FROM pg_database WHERE datname NOT IN ('postgres', 'template0', 'template1')")
-		[ "$others" = 0 ] || complain "PostgreSQL $version/$name contains databases: move them away, or use another host"
-	done <<-CLUSTERS
-		$clusters
-	CLUSTERS
-fi
-data=/var/lib/postgresql/17/patroni
-if [ ! -d "$claim" ] && [ -d "$data" ] && [ -n "$(ls -A "$data")" ]; then
-	complain "$data contains data from an earlier cluster: delete it, or move it elsewhere if you might need it"
-fi
+		fi
+		echo "the installation would disable PostgreSQL $version/$name: $instead. If you don't need its data, delete it with pg_dropcluster --stop $version $name"
+	done
+	listeners=$(ss -Hltnp | awk '$4 ~ /:5432$/ || /"(postgres|postmaster)"/ { sub(/.*:/, "", $4); print $4 }')
+	if [ -d "$claim" ]; then
+		for file in /var/lib/postgresql/*/patroni/postmaster.pid; do
+			! grep -qs '^post' "/proc/$(head -n 1 "$file" 2>/dev/null)/comm" || return 0
+		done
+		! echo "$listeners" | grep -qx 5432 || echo "another server listens on port 5432, which Patroni needs: import its data, and stop it"
+		return 0
+	fi
+	for port in $listeners; do
+		echo "another server listens on port $port: $instead. If you don't need that server, stop it"
+	done
+	find -L /var/lib/postgresql /var/lib/pgsql -maxdepth 3 -name PG_VERSION ! -path '/var/lib/postgresql/17/patroni/*' \
+		-printf "%h contains data: $instead. If you don't need the data, delete that folder\n" 2>/dev/null || true
+	[ -z "$(ls -A /var/lib/postgresql/17/patroni 2>/dev/null)" ] ||
+		echo "/var/lib/postgresql/17/patroni contains data from an earlier cluster: delete it, or use another host if you might need it"
+}
+# One server can match several checks, and the first one names it best.
+other=$(other_postgresql | sed -n 1p)
+[ -z "$other" ] || complain "$other"
+
 
 # Files for another major version would point Patroni at an empty or outdated data directory.
+data=/var/lib/postgresql/17/patroni
 used=$(sed -n 's,^  data_dir: \(/var/lib/postgresql/[0-9]*/patroni\)$,\1,p' /etc/patroni/config.yml 2>/dev/null || true)
 used=${used:-$data}
 if [ "$purpose" != upgrade ]; then

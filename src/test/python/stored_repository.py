@@ -40,6 +40,9 @@ class RepositoryTest(HostTest):
             }
         ]
         self.wal = {2: SUNDAY + 100, 3: SUNDAY + 200, 4: SUNDAY + 300}
+        # The file in which a second timeline forked, and that timeline's files.
+        self.fork = 0
+        self.forked_wal: list[int] = []
         self.commands: list[str] = []
         self.failures: dict[str, list[CommandFailure]] = {}
         self.replace(repository, "run", side_effect=self.answer)
@@ -56,7 +59,12 @@ class RepositoryTest(HostTest):
             backups = self.backups if self.created else []
             return json.dumps([{"status": {"code": 0 if self.created else 1}, "db": clusters, "backup": backups}])
         if command == "repo-ls" and words[-1].endswith(f"{self.version}-1"):
-            return json.dumps({"0000000100000000": {"type": "path"}})
+            second = {"00000002.history": {"time": SUNDAY}, "0000000200000000": {"type": "path"}} if self.fork else {}
+            return json.dumps({"0000000100000000": {"type": "path"}} | second)
+        if command == "repo-ls" and words[-1].endswith("0000000200000000"):
+            return json.dumps({f"00000002{number:016X}-ab.zst": {"time": SUNDAY + 900} for number in self.forked_wal})
         if command == "repo-ls":
             return json.dumps({f"00000001{number:016X}-ab.zst": {"time": at} for number, at in self.wal.items()})
+        if command == "repo-get":
+            return f"1\t0/{self.fork:X}000100\tno recovery target specified"
         return ""

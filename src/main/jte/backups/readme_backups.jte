@@ -9,7 +9,7 @@
 !{var restore = Restore.of(cluster.plan());}
 ## Backups
 
-pgBackRest takes a backup every day at ${view.text(InventoryFields.BACKUP_TIME)}: full on Sundays and differential on other days. `site.yml` takes the first backup. WAL is archived at least every ${Restore.ARCHIVE_TIMEOUT} s, so you can restore to any point in the last ${view.text(InventoryFields.BACKUP_RETENTION_DAYS)} days. On ${where}, `pg-ha-backup status` shows that range, and `pg-ha-backup full` takes a backup now.
+pgBackRest takes a backup every day at ${view.text(InventoryFields.BACKUP_TIME)}: full on Sundays and differential on other days. `site.yml` takes the first backup. WAL is archived at least every ${Restore.ARCHIVE_TIMEOUT} s, so you can restore to any point in the last ${view.text(InventoryFields.BACKUP_RETENTION_DAYS)} days. On ${where}, `pg-ha-backup status` shows the oldest backup and checks the WAL since the last one, and `pg-ha-backup full` takes a backup now.
 
 **Keep a copy of this bundle outside the cluster.** The backups are encrypted, and only `secrets/backup-passphrase` can decrypt them.
 

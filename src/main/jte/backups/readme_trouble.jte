@@ -8,7 +8,9 @@ ${cluster.single() ? "Writes continue." : "Writes and failovers continue."} Up t
 
 ### WAL is missing from the backups
 
-The WAL was dropped, or a leader failed before archiving it. You can't restore to a point between the gap and the next backup. Once the repository is available, that backup starts within 15 minutes. The alert lasts a day, or until you run `pg-ha-backup acknowledge` on the affected hosts.
+After a failover, WAL can seem to be missing for a few minutes. The next `pg-ha-backup check` withdraws the alert if that WAL has arrived, or if the new leader's timeline doesn't need it.
+
+Otherwise, the WAL was dropped, or a leader failed before archiving it. You can't restore to a point between the gap and the next backup. Once the repository is available, that backup starts within 15 minutes. The alert lasts a day, or until you run `pg-ha-backup acknowledge` on the affected hosts.
 
 ### A restore was interrupted
 

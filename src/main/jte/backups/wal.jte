@@ -30,8 +30,8 @@ push)
 	said=$(pgbackrest --stanza=${host.stanza()} $mode archive-push "$2" 2>&1)
 	status=$?
 	# PostgreSQL treats a dropped file as archived. This message is the only sign that a file was
-	# dropped.
-	case $said in *"dropped WAL file"*) touch $state/gap ;; esac
+	# dropped. An empty record is never withdrawn.
+	case $said in *"dropped WAL file"*) true >$state/gap ;; esac
 	[ -z "$said" ] || echo "$said" >&2
 	exit $status
 	;;

@@ -186,6 +186,8 @@ groups:
           summary: "No backup has finished in the last 36 hours. If no backup is running, see journalctl -u pg-ha-backup."
       - alert: WalLost
         expr: time() - pg_ha_wal_lost_timestamp_seconds{${ours}} < 86400
+        # After a failover, WAL can seem to be missing until the next check, which runs every 5 minutes.
+        for: 10m
         labels: {severity: critical}
         annotations:
           summary: "WAL is missing from the repository, so you can't restore to some points in time. Run pg-ha-backup check on {{ $labels.host }}."

@@ -19,7 +19,7 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 
-from pg_ha import config, sites
+from pg_ha import config, lost_wal, sites
 from pg_ha.repository import FOREIGN, SEGMENT, Chain, Repository, choose, last_timeline, pgbackrest, position, state
 from pg_ha.system import Failure, become_postgres, dispatch, leads, sql, utc, write
 
@@ -71,13 +71,14 @@ def gaps(repository: Repository) -> Iterator[tuple[int, int]]:
 
 def reach(chain: Chain) -> tuple[int, bool]:
     """Returns the time up to which WAL is complete, and whether a gap follows."""
+    lost_wal.withdraw(chain)
     last, until, gap = chain.wal()
     if gap:
         # Files are sent in parallel, so a missing file might just be late.
         time.sleep(10)
         gap = chain.wal()[0] == last
     if gap:
-        (state() / "gap").touch()
+        lost_wal.note(chain, last + 1)
     return until, gap
 
 
@@ -110,9 +111,10 @@ def status(repository: Repository) -> None:
     chain = Chain(repository, repository.timeline())
     until, gap = reach(chain)
     taken = chain.backup["timestamp"]["stop"]
+    # Only the WAL since the last backup was checked.
     print(
-        f"You can restore to any point from {utc(repository.backups[0]['timestamp']['stop'])} "
-        f"up to the WAL uploaded at {utc(until)}. The last backup finished at {utc(taken)}."
+        f"You can restore to any point from the last backup, which finished at {utc(taken)}, up to the WAL uploaded "
+        f"at {utc(until)}. The oldest backup finished at {utc(repository.backups[0]['timestamp']['stop'])}."
     )
     if config.has("sites"):
         for start, end in gaps(repository):
@@ -120,8 +122,8 @@ def status(repository: Repository) -> None:
         print("For a time when the other site led, the playbooks try that site's backups, which weren't checked here.")
     if gap:
         raise Failure(
-            "WAL is missing after that point. "
-            "Later changes can't be restored until the next backup, which starts within 15 minutes."
+            f"WAL is missing after {utc(until)}, so later changes can't be restored yet. After a failover, this can "
+            "clear by itself within minutes. If it doesn't, a backup starts within 15 minutes."
         )
     if time.time() - taken > 1.5 * DAY:
         where = "leader" if config.section("backups").flag("s3") else "backup host"
@@ -137,7 +139,7 @@ def status(repository: Repository) -> None:
 
 def check() -> None:
     # For monitoring, record whether the repository responds and when the last backup finished.
-    checked, gap = state() / "checked", state() / "gap"
+    checked = state() / "checked"
     try:
         repository = Repository()
     except Failure:
@@ -147,9 +149,9 @@ def check() -> None:
         raise
     write(checked, f"1 {repository.last_backup()}\n")
     status(repository)
-    if gap.exists() and time.time() - gap.stat().st_mtime < DAY:
+    if lost := lost_wal.read():
         raise Failure(
-            f"WAL was lost before {utc(gap.stat().st_mtime)}, so you can't restore to some points in time. "
+            f"WAL was lost before {utc(max(lost.values()))}, so you can't restore to some points outside that range. "
             "To clear this alert, run pg-ha-backup acknowledge."
         )
 
@@ -218,7 +220,7 @@ VERBS: dict[str, Callable[[], object]] = {
     "reach": lambda: (pgbackrest("repo-ls"), Repository()),
     "own": lambda: require_own(Repository()),
     "check": check,
-    "acknowledge": lambda: (state() / "gap").unlink(missing_ok=True),
+    "acknowledge": lambda: lost_wal.record().unlink(missing_ok=True),
 }
 
 

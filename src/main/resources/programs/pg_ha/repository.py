@@ -205,9 +205,8 @@ class Chain:
             raise Failure(f"There is no backup{which} to restore." + "".join(oldest[:1]))
         self.backup = usable[-1]
 
-    def wal(self) -> tuple[int, int, bool]:
-        """Returns the number and time of the last WAL file that recovery reaches, and whether a gap stops it there."""
-        first = position(self.backup["lsn"]["start"]) // SEGMENT
+    def archived(self, first: int) -> dict[int, int]:
+        """Returns the upload time of each WAL file that leads to the timeline, from the first number's folder on."""
         archived: dict[int, int] = {}
         for folder in self.repository.entries:
             if not re.fullmatch("[0-9A-F]{16}", folder):
@@ -220,6 +219,12 @@ class Chain:
                     # The WAL file that contains a timeline switch is read from the newer timeline.
                     if number < self.ends[int(name[:8], 16)] // SEGMENT:
                         archived[number] = entry["time"]
+        return archived
+
+    def wal(self) -> tuple[int, int, bool]:
+        """Returns the number and time of the last WAL file that recovery reaches, and whether a gap stops it there."""
+        first = position(self.backup["lsn"]["start"]) // SEGMENT
+        archived = self.archived(first)
         last = first - 1
         while last + 1 in archived:
             last += 1

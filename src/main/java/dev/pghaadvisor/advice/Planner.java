@@ -127,6 +127,7 @@ record Planner(Intent intent, Layout layout) {
 		List<?> hosts = this.intent.listedHosts();
 		if (this.layout.unused() > 0) {
 			fields.put(InventoryFields.HOSTS.id(), hosts.subList(0, hosts.size() - this.layout.unused()));
+			fields.put(InventoryFields.UNUSED_HOSTS.id(), this.layout.unused());
 		}
 		Shape before = this.layout.before();
 		if (before != null) {

@@ -41,8 +41,8 @@ record Input(Path file) {
 	Advised advise(Advisor advisor, @Nullable ClusterPlan running) {
 		AnswersYaml answers = read();
 		try {
-			return Advised.of(advisor, (running != null)
-					? Continuation.of(answers.request(), advisor.ruleBook(), running) : answers.request());
+			return Advised.of(advisor,
+					(running != null) ? Continuation.of(answers.request(), advisor, running) : answers.request());
 		}
 		catch (InvalidAnswersException ex) {
 			throw invalid(answers, "answers.", ex.errors());

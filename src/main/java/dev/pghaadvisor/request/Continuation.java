@@ -1,31 +1,37 @@
 package dev.pghaadvisor.request;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
+import dev.pghaadvisor.plan.inventory.InventoryField;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
+import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.questionnaire.AnswerSource;
+import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.rules.Design;
-import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Messages;
 
 /**
- * Reads a request as a change to a running cluster, which keeps its layout unless the
- * request asks for another.
+ * Reads a request as a change to a running cluster, which keeps its layout, its answers
+ * and what the advisor chose for it, unless the request asks for something else.
  */
 public final class Continuation {
 
@@ -34,18 +40,10 @@ public final class Continuation {
 	private Continuation() {
 	}
 
-	public static ClusterRequest of(ClusterRequest request, RuleBook book, ClusterPlan running) {
+	public static ClusterRequest of(ClusterRequest request, Advisor advisor, ClusterPlan running) {
 		Map<String, Object> inventory = new LinkedHashMap<>(request.inventory());
 		Map<String, Object> recorded = running.record();
-		if (!Built.isIn(inventory)) {
-			// A user's own file never had what the advisor chose for it.
-			Stream.of("formerDesign", "reportingHost")
-				.filter(recorded::containsKey)
-				.forEach((field) -> inventory.putIfAbsent(field, recorded.get(field)));
-		}
-		if (request.answers().containsKey(Derive.KEY)) {
-			inventory.putAll(Hardware.of(running.inventory()).into(inventory));
-		}
+		keepChoices(request, running, inventory);
 		String design = Objects.toString(inventory.get(Built.DESIGN), "").strip().toLowerCase(Locale.ROOT);
 		if (design.equals(Built.RECOMMENDED) && Built.isIn(inventory)) {
 			return request;
@@ -57,10 +55,82 @@ public final class Continuation {
 				.of(new InputError(Built.DESIGN, Messages.text("change.stays-full"), List.of(Design.FULL.id()))));
 		}
 		inventory.putAll(Built.of(running.shape()).toMap());
-		if (design.equals(Design.FULL.id()) && running.shape().design() == Design.SIMPLE) {
-			addHaproxy(inventory, running);
+		if (Built.isIn(request.inventory()) && !request.inventory().containsKey("entry")
+				&& running.shape().entry() == ClientAccess.KEEPALIVED) {
+			// Stating the usual entry point can change the answer about the network.
+			inventory.remove("entry");
 		}
-		return new ClusterRequest(request.upgrade(book).request().answers(), inventory, null);
+		if (design.equals(Design.FULL.id()) && running.shape().design() == Design.SIMPLE) {
+			if (running.shape().single() || !Built.isIn(request.inventory())
+					&& alone(request, advisor).filter((plan) -> plan.record().equals(recorded)).isPresent()) {
+				// The same wish didn't get HAProxy when the cluster was built.
+				inventory.put(Built.DESIGN, Design.SIMPLE.id());
+			}
+			else {
+				addHaproxy(inventory, running);
+			}
+		}
+		return new ClusterRequest(answers(request, advisor, running.advice().answers()), inventory, null);
+	}
+
+	/** Omitted answers would be derived differently for a running cluster. */
+	private static Map<String, String> answers(ClusterRequest request, Advisor advisor, Answers recorded) {
+		Map<String, String> answers = new LinkedHashMap<>(recorded.options());
+		answers.putAll(recorded.settled());
+		Map<String, String> stated = new LinkedHashMap<>(request.upgrade(advisor.ruleBook()).request().answers());
+		if (request.rulesVersion() == null && stated.entrySet()
+			.stream()
+			.anyMatch((one) -> !one.getValue().equals(answers.getOrDefault(one.getKey(), one.getValue())))) {
+			// The rest of the request can overrule an answer, now as it did then.
+			alone(request, advisor).ifPresent((plan) -> plan.advice()
+				.answers()
+				.all()
+				.stream()
+				.filter((one) -> one.source() != AnswerSource.GIVEN && one.source() != AnswerSource.ASSUMED
+						&& recorded.is(one.question().id(), one.option().id()))
+				.forEach((one) -> stated.remove(one.question().id())));
+		}
+		answers.putAll(stated);
+		return answers;
+	}
+
+	/** The plan that the request would get if no cluster were running. */
+	private static Optional<ClusterPlan> alone(ClusterRequest request, Advisor advisor) {
+		Map<String, Object> inventory = new LinkedHashMap<>(request.inventory());
+		if (Built.isIn(inventory)) {
+			inventory.keySet().removeAll(Built.FIELDS);
+		}
+		try {
+			return Optional.ofNullable(
+					advisor.evaluate(request.upgrade(advisor.ruleBook()).request().answers(), inventory).plan());
+		}
+		catch (InvalidInventoryException ex) {
+			return Optional.empty();
+		}
+	}
+
+	/** A user's own file never had the fields that the advisor filled in. */
+	private static void keepChoices(ClusterRequest request, ClusterPlan running, Map<String, Object> inventory) {
+		Map<String, Object> recorded = running.record();
+		List<InventoryField<?>> chosen = new ArrayList<>();
+		if (!Objects.equals(inventory.get("size"), recorded.get("size"))) {
+			chosen.addAll(List.of(InventoryFields.FORMER_DESIGN, InventoryFields.REPORTING_HOST));
+		}
+		if (request.answers().containsKey(Derive.KEY)) {
+			inventory.putAll(Hardware.of(running.inventory()).into(inventory));
+			chosen.add(InventoryFields.PROBE_INTERVAL_SECONDS);
+		}
+		int used = running.hosts().size();
+		if (inventory.get(HOSTS) instanceof List<?> hosts
+				&& running.inventory().find(InventoryFields.UNUSED_HOSTS).equals(Optional.of(hosts.size() - used))
+				&& StatedRoles.of(inventory).hosts().stream().allMatch(Set::isEmpty)) {
+			inventory.put(HOSTS, hosts.subList(0, used));
+			chosen.add(InventoryFields.UNUSED_HOSTS);
+		}
+		chosen.stream()
+			.map(InventoryField::id)
+			.filter(recorded::containsKey)
+			.forEach((field) -> inventory.putIfAbsent(field, recorded.get(field)));
 	}
 
 	/**

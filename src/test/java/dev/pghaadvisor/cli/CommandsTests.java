@@ -159,6 +159,9 @@ class CommandsTests {
 
 		Files.writeString(this.file, ANSWERS);
 		assertThat(bundle()).isZero();
+		assertThat(pooler).exists();
+		Files.writeString(this.file, ANSWERS.replace("internal", "internal\n  pooler: none"));
+		assertThat(bundle()).isZero();
 		assertThat(pooler).doesNotExist();
 		assertThat(this.output.resolve("answers.yaml")).content().contains("pooler: none");
 		assertThat(secret).hasContent("mine");

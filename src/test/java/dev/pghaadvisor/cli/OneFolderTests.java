@@ -5,17 +5,20 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.bundle.Sha256;
-import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.json.JsonMapper;
 
-import org.springframework.util.FileSystemUtils;
+import dev.pghaadvisor.bundle.Sha256;
+import dev.pghaadvisor.support.Exhaustive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,6 +46,31 @@ class OneFolderTests {
 		assertThat(run("bundle", "-o", this.folder)).isZero();
 		assertThat(this.printed).contains("1GB (restart)", "9MB (reload)", "with one switchover");
 		assertThat(answers()).content().contains("# Ticket 7");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			backups: own | 3
+			backups: own | 4
+			hosts: two | 3
+			backups: own, load-balancer: existing | 3
+			""")
+	void anUnchangedFileChangesNothing(String answers, int hosts) throws IOException {
+		String text = "answers: {derive: all, " + answers + "}\ninventory:\n  vip: 10.8.0.10/24\n  hosts:\n"
+				+ IntStream.rangeClosed(1, hosts)
+					.mapToObj("  - {name: db%1$d, address: 10.8.0.1%1$d}\n"::formatted)
+					.collect(Collectors.joining());
+		Path own = Files.writeString(this.folder.resolve("first.yaml"), text);
+		assertThat(run("bundle", own, "-o", this.folder)).as(this.printed).isZero();
+		String first = Files.readString(this.folder.resolve("generated-from.yaml"));
+		Files.createDirectory(this.folder.resolve("secrets"));
+		assertThat(run("bundle", own, "-o", this.folder)).as(this.printed).isZero();
+		Files.writeString(answers(), text);
+		for (int time = 0; time < 2; time++) {
+			assertThat(this.printed).doesNotContain("Your input", "ansible-playbook");
+			assertThat(run("bundle", "-o", this.folder)).as(this.printed).isZero();
+			assertThat(this.folder.resolve("generated-from.yaml")).hasContent(first).content().contains("softdog");
+		}
 	}
 
 	@Test

@@ -16,6 +16,7 @@ import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Messages;
 
 /** Asks the rules for the settings of a layout that they didn't choose. */
 final class GivenAdvice {
@@ -32,7 +33,15 @@ final class GivenAdvice {
 
 	/** All sizes of a design start from the same advice, so a search only asks once. */
 	static Advice ofCluster(Advice asIf, Built built, String because) {
-		return asIf.fixed(settings(asIf.settings(), asIf.answers(), built), because);
+		Advice advice = asIf.fixed(settings(asIf.settings(), asIf.answers(), built), because);
+		// With three database hosts in three sites, every replica is in another site.
+		int fewest = (asIf.answers().get(HostFailures.CHOICE) == HostFailures.TWO) ? 3 : 4;
+		// Patroni's file quotes this reason, so it can't depend on who chose the layout.
+		return (built.nodes().databases() < fewest
+				&& "2".equals(asIf.settings().asMap().get(Synchronous.NODE_COUNT.id())))
+						? advice.overriding(Map.of(Synchronous.NODE_COUNT.id(), "1"),
+								Messages.text("layout.one-confirms"))
+						: advice;
 	}
 
 	/** One server has no entry point that a cluster could keep, and needs none. */
@@ -49,12 +58,6 @@ final class GivenAdvice {
 		settings.put(Footprint.CHOICE.id(), built.nodes().nearest().id());
 		settings.put(ClientAccess.CHOICE.id(), built.entry().id());
 		settings.put("database-hosts", String.valueOf(built.nodes().databases()));
-		// With three database hosts in three sites, every replica is in another site.
-		int fewest = (answers.get(HostFailures.CHOICE) == HostFailures.TWO) ? 3 : 4;
-		if (!built.nodes().single() && built.nodes().databases() < fewest
-				&& "2".equals(ruled.asMap().get(Synchronous.NODE_COUNT.id()))) {
-			settings.put(Synchronous.NODE_COUNT.id(), "1");
-		}
 		if (!built.nodes().survivesTwo()) {
 			settings.put("database-host-losses", built.nodes().single() ? "0" : "1");
 		}

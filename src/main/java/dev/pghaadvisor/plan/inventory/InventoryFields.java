@@ -297,6 +297,12 @@ public final class InventoryFields {
 		.readBy((reader, field) -> Objects.toString(reader.given(field), "").isBlank() ? null : reader.read(field))
 		.harmless();
 
+	/** Tells the hosts that a request left over from those that it adds later. */
+	public static final InventoryField<Integer> UNUSED_HOSTS = computed("unusedHosts",
+			FieldType.number(Measure.COUNT, MAX_PORT), (reader) -> null)
+		.described("Set if the last hosts of a request got no role. They stay unused until you state roles.", 1)
+		.askedIf((settings, roles) -> false);
+
 	public static final InventoryField<List<Cidr>> MONITORING_CIDRS = ofCluster("monitoringCidrs",
 			cidrs("The monitoring subnets", 1), List.of(Cidr.parse("192.0.2.9/32")))
 		.in(Group.BACKUPS, "Monitoring subnets", Messages.text("field.monitoring-subnets"))

@@ -17,7 +17,7 @@ public final class FieldEffect {
 
 	/** Questions declare their effect in the rule files. */
 	private static final Map<ChangeEffect, Set<String>> FIELDS = Map.of(ChangeEffect.ADVICE,
-			Set.of("databaseSizeGb", "backupLinkMbit", "probeIntervalSeconds", "probeThreshold", "site"),
+			Set.of("databaseSizeGb", "backupLinkMbit", "probeIntervalSeconds", "probeThreshold", "site", "unusedHosts"),
 			ChangeEffect.SSH,
 			Set.of("sshAddress", "sshPort", "sshUser", "backupHostSshAddress", "backupHostSshPort",
 					"backupHostSshUser"),

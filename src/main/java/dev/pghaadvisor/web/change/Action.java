@@ -164,7 +164,7 @@ enum Action implements Named {
 					.toList());
 		if (plan.shape().single()) {
 			answers.put("hosts", "two");
-			answers.remove("etcd");
+			answers.replace("etcd", "none");
 		}
 		else {
 			// The answer "two" would also change timers, for a cluster that spans both

@@ -55,8 +55,8 @@ record PendingChange(ClusterPlan running, Recommendation wanted) {
 	}
 
 	PendingChange with(Advisor advisor, ClusterRequest request) {
-		return new PendingChange(this.running, consult(advisor,
-				Continuation.of(request, advisor.ruleBook(), this.running), this.running.shape().platform().kind()));
+		return new PendingChange(this.running, consult(advisor, Continuation.of(request, advisor, this.running),
+				this.running.shape().platform().kind()));
 	}
 
 	private static Recommendation consult(Advisor advisor, ClusterRequest request, BundleKind files) {

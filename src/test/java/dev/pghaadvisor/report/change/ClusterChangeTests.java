@@ -134,8 +134,7 @@ class ClusterChangeTests {
 		Map<String, Object> inventory = running.plan().record();
 		inventory.putAll(otherFields);
 		Recommendation wanted = Advised
-			.of(ADVISOR,
-					Continuation.of(new ClusterRequest(answers, inventory, null), ADVISOR.ruleBook(), running.plan()))
+			.of(ADVISOR, Continuation.of(new ClusterRequest(answers, inventory, null), ADVISOR, running.plan()))
 			.recommendation();
 		return wanted.hasBundle() ? Changes.between(ADVISOR, running, wanted.plan(), true) : null;
 	}

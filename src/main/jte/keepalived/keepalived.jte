@@ -4,6 +4,10 @@
 @param HostView host
 @param int priority
 @param int highestOther
+!{var check = host.direct() ? "leads" : "alive";}
+!{var twice = host.direct() || host.entryOnDatabaseHosts();}
+!{var pools = host.direct() && host.addOns().pooled() && host.platform().installed();}
+!{var timeout = host.plan().keepalived().timeout();}
 @if(host.direct())
 # Keepalived on ${host.name()}: ${host.vip()} follows the PostgreSQL leader.
 @else
@@ -23,62 +27,19 @@ global_defs {
 # This check does HAProxy's job. It asks this host's Patroni for /primary, which only returns 200 on the member with the
 # leader lock (Patroni, REST API). Every other host fails it and stays in FAULT, so only the leader can have the VIP.
 # After a failover, the check passes on the new leader, which takes the VIP and announces it with ARP.
-vrrp_script leads {
-    script "${host.platform().paths().keepalivedCheck()} leads"
+@endif
+# Don't add a second script. If one recovers before the other has its first result, Keepalived stays in FAULT for good
+# (keepalived, vrrp_track.c, process_script_update_priority). Add further conditions to this one.
+vrrp_script ${check} {
+    script "${host.platform().paths().keepalivedCheck()}${twice ? " " + check : ""}${pools ? " pools" : ""}"
     interval ${host.plan().keepalived().interval()}
-    timeout ${host.plan().keepalived().timeout()}
+    @if(twice)
+    # The script tries twice if it gets no response.
+    @endif
+    timeout ${host.direct() ? 2 * timeout : twice ? timeout + 4 : timeout}
     fall ${host.plan().keepalived().fall()}
     rise ${host.plan().keepalived().rise()}
-    # Start in FAULT until the check has succeeded.
-    init_fail
 }
-
-# If Patroni exits, systemd restarts it within a few seconds, long before the leader lock expires. The VIP
-# shouldn't move during such a restart.
-vrrp_script answers {
-    script "${host.platform().paths().keepalivedCheck()} answers"
-    interval ${host.plan().keepalived().interval()}
-    timeout ${host.plan().keepalived().timeout()}
-    fall ${host.plan().keepalived().patience()}
-    rise ${host.plan().keepalived().rise()}
-    init_fail
-}
-@if(host.addOns().pooled() && host.platform().installed())
-
-# Release the VIP if PgBouncer stays down. Omit init_fail, so that adding PgBouncer to a running cluster doesn't drop
-# the VIP.
-vrrp_script pools {
-    script "${host.platform().paths().keepalivedCheck()} pools"
-    interval ${host.plan().keepalived().interval()}
-    timeout ${host.plan().keepalived().timeout()}
-    fall ${host.plan().keepalived().patience()}
-    rise ${host.plan().keepalived().rise()}
-}
-@endif
-@else
-vrrp_script alive {
-    script "${host.platform().paths().keepalivedCheck()}@if(host.entryOnDatabaseHosts()) alive@endif"
-    interval ${host.plan().keepalived().interval()}
-    timeout ${host.plan().keepalived().timeout()}
-    fall ${host.plan().keepalived().fall()}
-    rise ${host.plan().keepalived().rise()}
-    # Start in FAULT until the check has succeeded.
-    init_fail
-}
-@if(host.entryOnDatabaseHosts())
-
-vrrp_script together {
-    script "${host.platform().paths().keepalivedCheck()} together"
-    interval ${host.plan().keepalived().interval()}
-    timeout 2
-    # If Patroni exits, systemd restarts it within a few seconds.
-    fall ${host.plan().keepalived().patience()}
-    rise ${host.plan().keepalived().rise()}
-    init_fail
-}
-@endif
-@endif
-
 
 vrrp_instance postgresql {
     # All hosts start as BACKUP and never take over the VIP from a healthy host. A failed check sets FAULT instead of
@@ -104,18 +65,6 @@ vrrp_instance postgresql {
         ${host.vipWithPrefix()} dev ${host.networkInterface()}
     }
     track_script {
-        @if(host.direct())
-        leads
-        answers
-        @if(host.addOns().pooled() && host.platform().installed())
-        pools
-        @endif
-        @else
-        alive
-        @if(host.entryOnDatabaseHosts())
-        together
-        @endif
-
-        @endif
+        ${check}
     }
 }

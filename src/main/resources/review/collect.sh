@@ -15,7 +15,7 @@ words='if then else elif fi case esac in for while do done function return exit 
 pipefail echo printf sleep timeout sudo sh bash env hostname curl wget grep egrep jq awk sed cut head tail tr wc python python3
 pg_isready psql select SELECT pg_is_in_recovery patronictl pgrep pidof pkill kill killall ps nc systemctl service is-active status stop
 haproxy pgbouncer keepalived patroni postgres postmaster localhost GET HEAD OPTIONS OK %{http_code} http_code role .role state .state
-running master primary leader replica standby_leader script misc_path t f alive answers leads pools together logger ip address show to member -4'
+running master primary leader replica standby_leader script misc_path t f alive answers leads pools together twice logger ip address show to member -4'
 
 # Each format that the review reads has one of these lines. Secrets in other formats can't be recognised.
 formats='^#! ?/|^(scope|restapi|bootstrap|postgresql|etcd3?|ttl|loop_wait|services|data-dir|(listen|advertise)-[a-z]+-urls|initial-cluster|trigger-key|nodename):
@@ -76,7 +76,7 @@ mask() {
 	function commands(line,  out, all, n, i, word, start, parts, j, ok, previous, end) {
 		end = sub(/\r$/, "", line) ? "\r" : ""
 		# The generated check of PgBouncer has no place for a secret.
-		if (line ~ /^pools[)] exec \/usr\/bin\/timeout 2 \/bin\/bash -c .exec 3<>\/dev\/tcp\/127.0.0.1\/6432 && printf "(\\[0-7]+)+" >&3 && read -rn1 <&3. 2>\/dev\/null ;;$/) return line end
+		if (line ~ /^(pools[)] exec|   ) \/usr\/bin\/timeout 2 \/bin\/bash -c .exec 3<>\/dev\/tcp\/127.0.0.1\/6432 && printf "(\\[0-7]+)+" >&3 && read -rn1 <&3. 2>\/dev\/null( ;;)?$/) return line end
 		match(line, /^[ \t]*/); out = substr(line, 1, RLENGTH); n = split(line, all, " ")
 		for (i = 1; i <= n && all[i] !~ /^#/; i++) {
 			word = all[i]; start = ""

@@ -56,7 +56,7 @@ def say(what, session, seconds, script):
     while time.monotonic() < end and late_replica.lives(session):
         time.sleep(0.1)
     lives = "lives" if late_replica.lives(session) else "is cut"
-    print(f"{what}: the session {lives}, leads {check(script, 'leads')}, answers {check(script, 'answers')}", flush=True)
+    print(f"{what}: the session {lives}, leads {check(script, 'leads')}", flush=True)
 
 
 def main(file, script, certificate, address):

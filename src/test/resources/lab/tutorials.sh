@@ -33,7 +33,7 @@ slow_checks_fix() {
 }
 
 weighted_check_set() {
-	everywhere "sed -i 's/^    init_fail/    weight 2/' /etc/keepalived/keepalived.conf && systemctl restart keepalived"
+	everywhere "sed -i 's/^    rise 1/&\n    weight 2/' /etc/keepalived/keepalived.conf && systemctl restart keepalived"
 	sleep 5
 	# Without preemption, whichever host starts first keeps the address.
 	local leader

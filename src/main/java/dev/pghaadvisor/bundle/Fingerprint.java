@@ -51,8 +51,6 @@ public final class Fingerprint {
 	static String of(List<BundleFile> files) {
 		String deciding = files.stream()
 			.filter((file) -> DECIDING.matcher(file.path().replaceFirst("^hosts/[^/]+", "")).matches())
-			// This drop-in only orders a planned shutdown.
-			.filter((file) -> !file.path().endsWith("/pg-ha-order.conf"))
 			.sorted(Comparator.comparing(BundleFile::path))
 			.flatMap((file) -> Stream.concat(Stream.of(file.path()), settings(file)))
 			.collect(Collectors.joining("\n"));

@@ -27,6 +27,7 @@ class FingerprintTests {
 			pgbouncer.ini                  | server_login_retry = 1  | server_login_retry = 15
 			pg_ha/pooler_watch.py          | sleep(0.2)              | sleep(9)
 			patroni.service.d/pg-ha.conf   | Restart=                | Restarts=
+			pg-ha-order.conf               | Before=                 | After=
 			firewall.nft                   | accept                  | drop
 			""")
 	void changesWithAnythingThatAffectsAFailover(String file, String from, String to) {

@@ -36,10 +36,9 @@ public record KeepalivedTimers(double advertInterval, int interval, int timeout,
 	}
 
 	/**
-	 * The number of failed checks before the host releases the virtual IP if Patroni is
-	 * unresponsive. The usual count is doubled to allow for a Patroni restart, during
-	 * which PostgreSQL keeps running. A restart takes about 2 s in the lab's patroni_kill
-	 * drill.
+	 * The number of unanswered requests before the host releases the virtual IP. Each
+	 * check tries twice to allow for a Patroni restart, during which PostgreSQL keeps
+	 * running. A restart takes about 2 s in the lab's patroni_kill drill.
 	 */
 	public int patience() {
 		return patience(this.fall);

@@ -42,10 +42,10 @@ public final class ScriptSyntax {
 		String text = script.text();
 		String rest = reduced(text);
 		// A case without a matching branch always succeeds.
-		String argument = tracked.command().last().substring(tracked.command().last().lastIndexOf(' ') + 1);
+		String argument = String.join(" ", tracked.command().words()).replaceFirst(".*[.]sh (\\S+).*|.* (\\S+)", "$1$2");
 		boolean understood = (rest.equals("@OK;")
 				|| (script.tests() == CheckScript.Tests.PROXY && rest.matches("@(BODY|HEAD);")))
-				&& (!text.startsWith("case ") || text.contains("\n" + argument + ")"));
+				&& (!text.matches("(?s)(.*\n)?case [^\n]*[$][{]?1.*") || text.contains("\n" + argument + ")"));
 		if (understood) {
 			return Optional.empty();
 		}

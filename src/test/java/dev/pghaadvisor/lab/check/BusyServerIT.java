@@ -53,9 +53,9 @@ class BusyServerIT {
 			assertThat(said.orThrow()).isEqualTo("""
 					locked but not promoted: connections are refused
 					the leader accepts a connection
-					answers come late: the session lives, leads passes, answers passes
-					no answer for 6 s: the session lives, leads passes, answers fails
-					no longer the leader: the session is cut, leads fails, answers passes
+					answers come late: the session lives, leads passes
+					no answer for 6 s: the session lives, leads fails
+					no longer the leader: the session is cut, leads fails
 					""");
 		}
 	}

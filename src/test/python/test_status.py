@@ -197,6 +197,11 @@ class ElectionTests(StatusTest):
         self.keys["last_lsn"] += 80 * MB
         self.members["pg3"]["xlog"]["replayed_location"] = LSN + MB
         self.says(f"pg2 is 80 MB behind.*edit-config --force -s maximum_lag_on_failover={160 * MB}.*waits for a leader")
+        self.config["synchronous_mode_strict"] = True
+        self.says(f"edit-config --force -s maximum_lag_on_failover={2**40}")
+        self.config["postgresql"] = {"parameters": {"synchronous_commit": False}}
+        self.says("^(?!.*Commits waited).*accept losing")
+        del self.config["postgresql"]
         self.config["synchronous_mode"] = False
         self.says("accept losing the commits that pg3 lacks.*hactl failover main --candidate pg3 --force")
 

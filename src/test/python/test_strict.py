@@ -17,7 +17,9 @@ class StrictTests(HostTest):
         super().setUp()
         self.settings["patroni"] = {"members": ["pg1", "pg2", "pg3"]}
         self.present, self.member = dict(FILES), {"state": "running"}
-        self.replace(patroni, "settings", return_value={"bootstrap": {"dcs": FILES}})
+        self.server, self.backlog = {"waits": True, "written": 100, "flushed": {}}, None
+        self.replace(patroni, "settings", return_value={"name": "pg1", "bootstrap": {"dcs": FILES}})
+        self.replace(strict, "positions", side_effect=lambda: self.server)
         self.replace(strict, "ask", side_effect=self.ask)
 
     def ask(self, path, patch=None):
@@ -26,7 +28,7 @@ class StrictTests(HostTest):
 
     def limits(self, **states):
         self.member["replication"] = [{"application_name": name, "state": state} for name, state in states.items()]
-        strict.adjust()
+        self.backlog = strict.adjust(self.backlog)
         return self.present["primary_start_timeout"], self.present["maximum_lag_on_failover"]
 
     def test_a_crash_only_fails_over_while_two_members_stream(self):
@@ -42,11 +44,33 @@ class StrictTests(HostTest):
             self.present = FILES | change
             self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (60, 10 * 2**20))
 
+    def test_the_lag_limit_returns_once_every_replica_has_the_commits_that_did_not_wait(self):
+        for change in ({"synchronous_mode": False}, {"postgresql": {"parameters": {"synchronous_commit": "off"}}}):
+            self.present = FILES | change
+            self.limits(pg2="streaming", pg3="streaming")
+            self.present |= {"synchronous_mode": "quorum", "postgresql": {}}
+            self.server |= {"written": 100, "flushed": {"pg2": 100, "subscriber": 100}}
+            self.assertEqual(self.limits(pg2="streaming"), (60, 10 * 2**20))
+            self.server |= {"written": 500, "flushed": {"pg2": 400, "pg3": 99}}
+            self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (0, 10 * 2**20))
+            # Busy replicas never reach the leader's latest position.
+            self.server |= {"written": 900, "flushed": {"pg2": 800, "pg3": 100}}
+            self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (0, 2**40))
+
+    def test_the_safe_limits_stay_while_the_server_itself_does_not_wait(self):
+        self.present |= {"primary_start_timeout": 60, "maximum_lag_on_failover": 10 * 2**20}
+        self.server |= {"waits": False, "flushed": {"pg2": 100, "pg3": 100}}
+        self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (60, 10 * 2**20))
+        self.server |= {"waits": True, "written": 101}
+        self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (0, 10 * 2**20))
+
     def test_maintenance_mode_and_own_values_are_left_alone(self):
         self.member["pause"] = True
         self.assertEqual(self.limits(), (0, 2**40))
         self.member["pause"], self.present["primary_start_timeout"] = False, 120
         self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (120, 2**40))
+        self.present["maximum_lag_on_failover"], self.server["flushed"] = 2**20, {"pg2": 100, "pg3": 100}
+        self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (120, 2**20))
 
     def test_only_this_clusters_sessions_without_a_postmaster_are_orphans(self):
         self.data.mkdir()

@@ -8,6 +8,13 @@ from typing import Any
 Json = dict[str, Any]
 
 MB = 1024 * 1024
+# The lag limit in the files of strict mode.
+UNLIMITED = 1024**4
+WITHOUT_WAITING = ("off", "false", "no", "0", "local")
+
+
+def shared_commit_mode(config: Json) -> str:
+    return str(config.get("postgresql", {}).get("parameters", {}).get("synchronous_commit")).lower()
 
 
 @dataclass(frozen=True)
@@ -127,8 +134,9 @@ class Election:
         able = [member for member in self.members if not member.limitation]
         if cut_off := " and ".join(member.name for member in able if not member.reads_etcd):
             return [f"Restore the connection from {cut_off} to etcd. See journalctl -u patroni there."]
-        enough = 2 * max(map(self.lag, able), default=0)
-        if self.synchronous and replace(self, config=self.config | {"maximum_lag_on_failover": enough}).winners():
+        enough = UNLIMITED if self.config.get("synchronous_mode_strict") else 2 * max(map(self.lag, able), default=0)
+        waited = self.synchronous and shared_commit_mode(self.config) not in WITHOUT_WAITING
+        if waited and replace(self, config=self.config | {"maximum_lag_on_failover": enough}).winners():
             return [
                 "Commits waited for a replica, so let Patroni choose one despite the lag. On a database host, run:",
                 f"hactl edit-config --force -s maximum_lag_on_failover={enough}",

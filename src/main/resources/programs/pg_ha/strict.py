@@ -7,6 +7,7 @@ mode, that replica's commits then wait until the old leader is rewound. A restar
 """
 
 import contextlib
+import json
 import os
 import select
 import signal
@@ -16,11 +17,20 @@ from pathlib import Path
 
 from pg_ha import config, patroni
 from pg_ha.patroni import Json, ask
-from pg_ha.system import Failure, dispatch
+from pg_ha.system import Failure, dispatch, run
 
 # The values of FailoverLimits, and the lag limit that is only safe in strict mode.
 RESTART, LAG, UNLIMITED = 60, 10 * 1024 * 1024, 1024**4
+LIMIT = "maximum_lag_on_failover"
 INTERVAL = 5
+# ALTER SYSTEM overrides the settings in etcd, so only the server knows whether commits wait.
+POSITIONS = """
+SELECT json_build_object(
+  'waits', current_setting('synchronous_commit') NOT IN ('off', 'local')
+    AND current_setting('synchronous_standby_names') <> '',
+  'written', pg_current_wal_lsn() - '0/0',
+  'flushed', coalesce(json_object_agg(application_name, flush_lsn - '0/0'), '{}')
+) FROM pg_stat_replication"""
 PROCESSES = Path("/proc")
 
 
@@ -35,29 +45,50 @@ def owns_timeout(files: Json, present: Json) -> bool:
     return is_on(files) and files.get(key) == 0 and present.get(key) in (0, RESTART)
 
 
-def changes(files: Json, present: Json, replicas: int) -> Json:
+def commits_wait(present: Json) -> bool:
     commit = str(present.get("postgresql", {}).get("parameters", {}).get("synchronous_commit")).lower()
-    waits = is_on(present) and commit not in ("off", "false", "no", "0", "local")
-    wanted: Json = {}
-    if owns_timeout(files, present):
-        wanted["primary_start_timeout"] = 0 if waits and replicas > 1 else RESTART
-    # Only site.yml raises this limit again.
-    if not waits and int(present.get("maximum_lag_on_failover", 0)) >= UNLIMITED:
-        wanted["maximum_lag_on_failover"] = LAG
-    return {key: value for key, value in wanted.items() if present[key] != value}
+    return is_on(present) and commit not in ("off", "false", "no", "0", "local")
 
 
-def adjust() -> None:
+def positions() -> Json:
+    user = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "--reset-env")
+    found: Json = json.loads(run(*user, "psql", "-XAtqwc", POSITIONS, seconds=INTERVAL))
+    return found
+
+
+def adjust(backlog: int | None = None) -> int | None:
+    """The lag limit returns once every replica has the backlog: the WAL from before commits began to wait again.
+
+    Returns the backlog's end for the next round, while a replica still lacks some of it.
+    """
     # The next round tries again.
     with contextlib.suppress(Failure):
         member = ask("/primary")
         if member.get("pause") or member["state"] != "running":
-            return
+            return None
+        files, present = patroni.settings()["bootstrap"]["dcs"], ask("/config")
+        members = set(config.section("patroni").texts("members"))
         streaming = {one["application_name"] for one in member.get("replication", []) if one["state"] == "streaming"}
-        replicas = len(streaming.intersection(config.section("patroni").texts("members")))
-        if found := changes(patroni.settings()["bootstrap"]["dcs"], ask("/config"), replicas):
+        replicas, waits, limit = len(streaming & members), commits_wait(present), int(present.get(LIMIT, 0))
+        wanted: Json = {}
+        end = None
+        if not waits and limit >= UNLIMITED:
+            wanted[LIMIT] = LAG
+        # Any other limit is the administrator's.
+        elif waits and limit == LAG and files[LIMIT] >= UNLIMITED:
+            server = positions()
+            if waits := server["waits"]:
+                end = server["written"] if backlog is None else backlog
+                current = {name for name, flushed in server["flushed"].items() if (flushed or 0) >= end}
+                if members - current <= {patroni.settings()["name"]}:
+                    wanted[LIMIT], end = files[LIMIT], None
+        if owns_timeout(files, present):
+            wanted["primary_start_timeout"] = 0 if waits and replicas > 1 else RESTART
+        if found := {key: value for key, value in wanted.items() if present[key] != value}:
             ask("/config", found)
             print(f"Changed {found}. Streaming replicas: {replicas}.", flush=True)
+        return end
+    return None
 
 
 def orphans(data: Path) -> list[int]:
@@ -92,13 +123,13 @@ def await_crash(data: Path) -> None:
 
 
 def watch() -> None:
+    backlog = None
     while True:
         # Playbooks change the settings, passwords and certificates.
         for cached in (config.load, patroni.settings, patroni.environment, patroni.opener):
             cached.cache_clear()
         data = config.section("postgresql").path("data_dir")
-        if not (data / "standby.signal").exists():
-            adjust()
+        backlog = None if (data / "standby.signal").exists() else adjust(backlog)
         await_crash(data)
 
 

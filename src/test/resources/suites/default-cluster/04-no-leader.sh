@@ -1,21 +1,20 @@
 # follow_advice: runs the command that status.yml printed.
 follow_advice() { on "$1" "$(grep -oE 'hactl (edit-config|failover) .*' ~/status | head -n 1)"; }
 
-# The lag limit of earlier files.
+# A low lag limit that pg-ha-strict leaves alone.
 first=$(leader) other=$(candidate)
-on "$first" 'hactl edit-config --force -s maximum_lag_on_failover=10485760'
+on "$first" 'hactl edit-config --force -s maximum_lag_on_failover=9437184'
 start_load
 outrun "$first" 200
-says 'NOT survive.*MB behind, and maximum_lag_on_failover is 10 MB' status
+says 'NOT survive.*MB behind, and maximum_lag_on_failover is 9 MB' status
 lab power-off "$first"
 sleep 40
 not writes
 says 'Why +pg. is [0-9]+ MB behind' status
 follow_advice "$other"
 within 120 writes
-stop_writer 'a lag limit of 10 MB, raised as status.yml said'
+stop_writer 'a lag limit of 9 MB, raised as status.yml said'
 bring_back "$first"
-on "$first" 'pg-ha-cluster apply'
 
 # One replica requires a watchdog that its host lacks. verify.yml compares the host's file with the folder's.
 watchdog_mode() {

@@ -83,6 +83,38 @@ class StatusTests(StatusTest):
         self.seen["pg2"]["stopped"] = ["keepalived.service"]
         self.expect("keepalived", "NOT.*reach pg2")
 
+    def test_every_spare_keepalived_must_be_able_to_take_the_vip(self):
+        self.seen["pg3"]["keepalived"] = "Keepalived on pg3 is stuck"
+        self.expect("VIP +Keepalived on pg3 is stuck")
+        self.seen["pg2"]["keepalived"] = "Keepalived on pg2 is stuck"
+        self.expect("pg2 is stuck", "NOT.*pg2 couldn't take the VIP")
+        for host in self.topology["hosts"]:
+            host["roles"].append("haproxy")
+        self.expect("pg2 is stuck", "NOT.*no other host could take the VIP")
+        self.seen["pg3"]["keepalived"] = ""
+        self.expect("pg2 is stuck")
+
+    def test_only_changed_settings_that_decide_a_failover_are_marked(self):
+        self.seen["pg1"]["differences"] = ["postgresql.parameters.max_connections: 200 -> 500"]
+        self.expect("")
+        self.seen["pg1"]["differences"] += ["ttl: 300 -> 30", "postgresql.use_pg_rewind: False -> True"]
+        self.expect("ttl is 300, but 30 in the files. postgresql.use_pg_rewind is False.*site.yml")
+
+    def test_commits_must_wait_on_every_member_if_the_files_say_so(self):
+        self.seen["pg3"]["postgresql"] = {"writable": False, "synchronous_commit": "local"}
+        self.expect("")
+        self.topology["replication"]["commits_wait"] = True
+        self.expect("synchronous_commit doesn't wait on pg3")
+        self.assertIn("On pg3, run: runuser", str(report(self.topology, self.seen, [])))
+        self.config["postgresql"] = {"parameters": {"synchronous_commit": "local"}}
+        self.assertIn("-p synchronous_commit=null", str(report(self.topology, self.seen, [])))
+
+    def test_an_unfinished_operation_is_the_remedy_for_a_stopped_cluster(self):
+        seen = {name: {"stopped": ["patroni.service"]} for name in NAMES}
+        lines = report(self.topology, seen, ["A restore is unfinished."])["lines"]
+        self.assertEqual([line[15:] for line in lines if "What helps " in line], ["A restore is unfinished."])
+        self.assertNotIn("journalctl -u patroni on each", str(lines))
+
     def test_hardly_anything_answers(self) -> None:
         self.seen.clear()
         self.assertFalse(report(self.topology, {}, [])["healthy"])

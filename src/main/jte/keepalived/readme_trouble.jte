@@ -4,4 +4,4 @@
 To see which host has the VIP, run `ip -4 -o addr show to ${cluster.vip()}` on each host.
 
 - Two hosts: run `systemctl restart keepalived` on the host that shouldn't have the VIP.
-- No host: `journalctl -u keepalived` shows which check fails, and `/etc/keepalived/check.sh` shows what it tests.@if(cluster.plan().haproxy() == null) If there is no leader, no host should have the VIP.@endif
+- No host: `pg-ha-vip-ready` says whether Keepalived is stuck. `journalctl -u keepalived` shows whether its check fails, and `/etc/keepalived/check.sh` shows what it tests.@if(cluster.plan().haproxy() == null) If there is no leader, no host should have the VIP.@endif

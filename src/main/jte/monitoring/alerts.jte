@@ -34,6 +34,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The VIP is on {{ $value }} hosts. See journalctl -u keepalived."
+      - alert: CannotTakeVip
+        expr: pg_ha_vip_ready{${ours}} == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Keepalived on {{ $labels.host }} can't take the VIP. Run pg-ha-vip-ready there."
       @endif
       @if(!cluster.direct())
       - alert: NoWriteServer

@@ -32,6 +32,13 @@ collect() {
 	done
 	@if(host.keepalived())
 	echo "pg_ha_vip $(ip -4 -o address show to ${host.vip()} | wc -l)"
+	# Each check adds a line to Keepalived's journal, so a success counts for five minutes.
+	ready=/run/pg-ha-vip-ready.passed
+	if [ -z "$(find $ready -mmin -5 2>/dev/null)" ]; then
+		rm -f $ready
+		! pg-ha-vip-ready >/dev/null 2>&1 || touch $ready
+	fi
+	echo "pg_ha_vip_ready $(find $ready 2>/dev/null | wc -l)"
 	@endif
 	@if(host.postgresql())
 	# Query as the superuser, who can still connect when all regular connection slots are in use.

@@ -6,6 +6,7 @@
 @import dev.pghaadvisor.bundle.HostView
 @import dev.pghaadvisor.bundle.Member
 @import dev.pghaadvisor.bundle.Value
+@import dev.pghaadvisor.plan.FailoverLimits
 @import dev.pghaadvisor.plan.Rebuild
 @import dev.pghaadvisor.plan.settings.Watchdog
 @import dev.pghaadvisor.component.patroni.DynamicSettings
@@ -26,6 +27,11 @@ bootstrap:
   dcs:
     @for(Value value : dynamic.failover())
     ${value.comment(4)}
+    @if(host.plan().synchronous().strict() && host.platform().installed() && value.name().equals("primary_start_timeout") && value.text().equals("0"))
+    # pg-ha-strict.service sets ${FailoverLimits.RESTART} while commits don't wait or fewer than two replicas stream, and 0 afterwards.
+    @elseif(host.plan().synchronous().strict() && host.platform().installed() && value.name().equals("maximum_lag_on_failover") && host.plan().maximumLagOnFailover() > FailoverLimits.LAG)
+    # pg-ha-strict.service sets ${FailoverLimits.LAG} while commits don't wait, and restores this value afterwards.
+    @endif
     ${value.name()}: ${value.text()}
     @endfor
     # If etcd is unreachable, the leader keeps its role as long as every other member acknowledges

@@ -15,3 +15,6 @@ Before you run the playbook, note these points:
 - **Restarts.** If a setting requires a PostgreSQL restart, `site.yml` ${cluster.single() ? "restarts it. All sessions close, and new connections fail for a few seconds." : "restarts the replicas first. The playbook then switches over and restarts the old leader. Applications notice one [switchover](#switch-over). Timers such as `ttl` don't need a restart. If `max_connections` is lowered, the leader restarts first, without a switchover."}
 - **Unhealthy cluster.** `site.yml` exits without stopping or restarting any service. `pg-ha-cluster healthy` shows the reason.
 - **Settings changed with `hactl edit-config`** are kept unless the file also sets them. A setting in a host's `postgresql.parameters`, such as `work_mem`, wins over `edit-config`. `site.yml` also restarts any member that has a restart pending for one of these settings.
+@if(cluster.plan().synchronous().strict())
+- **The service `pg-ha-strict` edits two settings itself,** and each edit reloads PostgreSQL's configuration. It switches `primary_start_timeout` between 0 and 60 s, and `maximum_lag_on_failover` between 1 TiB and 10 MiB. If you set one of these values by hand, it can undo that within seconds. `journalctl -u pg-ha-strict` on the leader lists its edits.
+@endif

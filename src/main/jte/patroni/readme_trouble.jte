@@ -20,6 +20,10 @@ To avoid data loss, first try to recover the old leader. ${cluster.plan().synchr
 @template.patroni.commits_hang(patronictl = "hactl")
 
 Once the replicas stream again, run `site.yml` to return to strict mode.
+@if(cluster.addOns().backedUp())
+
+If the cluster had no leader for more than ${2 * cluster.plan().patroni().ttl()} s, a replica can stop once with `PANIC: could not open file "pg_wal/…"`. It restarts by itself, and commits wait until then.
+@endif
 
 While Patroni has no standby to name, any replication client can confirm commits. That includes `pg_receivewal`, a logical subscriber and a standby site. Writes then continue, but no replica can take over. `verify.yml` reports this${cluster.addOns().monitoring() ? ", and the alert `NoSynchronousStandby` fires" : ""}.
 

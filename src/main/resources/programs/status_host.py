@@ -136,6 +136,14 @@ def watchdog() -> bool | None:
     return False
 
 
+def keepalived(name: str) -> str:
+    """Returns why this host couldn't take the VIP, or nothing if it could."""
+    try:
+        return run("/usr/local/sbin/pg-ha-vip-ready", check=False, seconds=10).strip()
+    except FileNotFoundError:
+        return f"Keepalived on {name} has earlier files, with which it can be stuck unnoticed. Run site.yml."
+
+
 def probes(topology: Json) -> dict[str, Callable[[], object]]:
     here, etcd, data = topology["here"], topology["etcd"], topology["postgresql"]["data_dir"]
 
@@ -161,6 +169,8 @@ def probes(topology: Json) -> dict[str, Callable[[], object]]:
     }
     if topology["vip"]:
         found["vip"] = lambda: bool(run("ip", "-o", "address", "show", "to", topology["vip"]["address"]))
+    if "keepalived" in here["roles"]:
+        found["keepalived"] = lambda: keepalived(here["name"])
     if "etcd" in here["roles"]:
         health = (etcd["command"], "--command-timeout=3s", f"--endpoints={etcd['url']}", "endpoint", "health")
         found["etcd"] = lambda: run(*health) is not None
@@ -169,6 +179,7 @@ def probes(topology: Json) -> dict[str, Callable[[], object]]:
         found["config"] = lambda: patroni("/config")
         found["member"] = lambda: patroni("/patroni")
         found["keys"] = lambda: json.loads(run("sh", "-c", WITH_ETCD_LOGIN, "/usr/bin/python3", "-c", KEYS, seconds=15))
+        found["differences"] = lambda: run("/usr/local/sbin/pg-ha-cluster", "differences", seconds=15).splitlines()
         found["watchdog"] = watchdog
         found["system"] = lambda: system_identifier(data)
         found["postgresql"] = lambda: json.loads(run(*AS_POSTGRES, "psql", "-XAtqwc", POSTGRESQL))

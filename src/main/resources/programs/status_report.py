@@ -7,12 +7,13 @@ from __future__ import annotations
 
 import base64
 import json
+import re
 import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from status_election import MB, Election, Member
+from status_election import MB, WITHOUT_WAITING, Election, Member, shared_commit_mode
 
 Json = dict[str, Any]
 
@@ -28,8 +29,10 @@ UNEQUAL = 32 * MB
 NO_LIMIT = 1024 * MB
 # The values of FailoverLimits.
 SAFE_LIMITS = "-s maximum_lag_on_failover=10485760 -s primary_start_timeout=60"
+# A line of "pg-ha-cluster differences" about a setting that decides a failover or the old leader's return.
+FAILOVER_SETTING = re.compile(r"(\w+|postgresql[.]use_\w+): (.*) -> (.*)")
 ROLES = {"sync_standby": ", synchronous", "quorum_standby": ", in the quorum"}
-PROGRAMS = {"stopped": "systemd", "member": "Patroni", "postgresql": "PostgreSQL"}
+PROGRAMS = {"stopped": "systemd", "member": "Patroni", "postgresql": "PostgreSQL", "keepalived": "Keepalived"}
 ENTRY_SERVICES = {"haproxy.service", "keepalived.service"}
 
 
@@ -47,8 +50,8 @@ def span(seconds: float) -> str:
 
 
 class Status:
-    def __init__(self, topology: Json, seen: dict[str, Json]) -> None:
-        self.topology, self.seen = topology, seen
+    def __init__(self, topology: Json, seen: dict[str, Json], unfinished: list[str]) -> None:
+        self.topology, self.seen, self.unfinished = topology, seen, unfinished
         self.writers = [name for name, server in self.facts("postgresql").items() if server["writable"]]
         asked = [*self.writers, *seen]
         self.cluster: Json = next(filter(None, map(self.facts("cluster").get, asked)), {})
@@ -94,6 +97,9 @@ class Status:
     def runs(self, name: str, services: set[str]) -> bool:
         return name in self.facts("stopped") and not services.intersection(self.seen[name]["stopped"])
 
+    def takes_vip(self, name: str) -> bool:
+        return not self.facts("keepalived").get(name)
+
     def hosts(self) -> Iterator[Row]:
         for name in (host["name"] for host in self.topology["hosts"]):
             if name not in self.facts("stopped") and name not in self.late("stopped"):
@@ -133,6 +139,9 @@ class Status:
             wanted = [] if self.standby and not self.topology["paired"] else [self.leader]
             wrong = len(holders) != 1 if self.named("haproxy") else holders != wanted
             yield Row("VIP", f"{self.topology['vip']['address']} on {' and '.join(holders) or 'no host'}", wrong)
+            for name, refusal in self.facts("keepalived").items():
+                if refusal and not self.has_stopped(name, "keepalived"):
+                    yield Row("VIP", refusal, True)
 
     def replication(self) -> Iterator[Row]:
         for name in self.replicas:
@@ -192,6 +201,27 @@ class Status:
         if wanted["synchronous"] > self.synchronous or wanted["strict"] > self.strict:
             mode = "strict" if wanted["strict"] else "synchronous"
             yield Row("Settings", f"{mode} mode is off, unlike in the files. Run site.yml once replicas stream.", True)
+        elif changed := self.changed_settings():
+            yield Row("Settings", f"{changed}. Run site.yml once replicas stream, or change the files.", True)
+        yield from self.unconfirmed_commits()
+
+    def changed_settings(self) -> str:
+        found = self.facts("differences")
+        matches = map(FAILOVER_SETTING.fullmatch, found.get(self.leader, next(iter(found.values()), [])))
+        return ". ".join(f"{one[1]} is {one[2]}, but {one[3]} in the files" for one in matches if one)
+
+    def unconfirmed_commits(self) -> Iterator[Row]:
+        """A replica's own setting would apply after a failover."""
+        servers = self.facts("postgresql").items()
+        hasty = [name for name, server in servers if server.get("synchronous_commit") in WITHOUT_WAITING]
+        if not hasty or not self.topology["replication"].get("commits_wait"):
+            return
+        yield Row("Settings", f"synchronous_commit doesn't wait on {', '.join(hasty)}, unlike in the files", True)
+        if shared_commit_mode(self.config) in WITHOUT_WAITING:
+            yield Row("What helps", "On a database host, run: hactl edit-config --force -p synchronous_commit=null")
+        else:
+            reset = "runuser -u postgres -- psql -c 'ALTER SYSTEM RESET synchronous_commit' -c 'SELECT pg_reload_conf()'"
+            yield from (Row("What helps", f"On {name}, run: {reset}") for name in hasty)
 
     def etcd(self) -> Iterator[Row]:
         if voters := self.named("etcd"):
@@ -343,6 +373,9 @@ class Status:
     def help(self) -> Iterator[Row]:
         if not self.works:
             causes, steps = self.vacancy()
+            # An interrupted operation, such as a restore, can have stopped the cluster on purpose.
+            if self.unfinished:
+                steps = self.unfinished + (steps if self.facts("member") else [])
             yield from (Row("Why", cause, True) for cause in causes)
             yield from (Row("" if rank else "What helps", step) for rank, step in enumerate(steps))
 
@@ -367,11 +400,16 @@ class Status:
         if self.strict and len(self.lags.keys() & self.replicas) < 2:
             return "in strict mode, the next leader's commits would wait for a replica. Start or add another one."
         proxies = self.named("haproxy")
-        if proxies and not any(self.runs(name, ENTRY_SERVICES) for name in proxies if name != self.leader):
+        spares = [name for name in proxies if name != self.leader and self.runs(name, ENTRY_SERVICES)]
+        if proxies and not spares:
             return "clients would have no entry point. Start the stopped services on another HAProxy host."
+        if proxies and not any(map(self.takes_vip, spares)):
+            return 'no other host could take the VIP. See "VIP" above.'
         needed = {"pgbouncer.service"} | (set() if proxies else ENTRY_SERVICES)
         if closed := [name for name in self.successors() if not self.runs(name, needed)]:
             return f"clients couldn't reach {closed[0]} as the leader. Start its stopped services."
+        if not proxies and (stuck := [name for name in self.successors() if not self.takes_vip(name)]):
+            return f'{stuck[0]} couldn\'t take the VIP as the leader. See "VIP" above.'
         return ""
 
     def verdict(self) -> str:
@@ -389,7 +427,7 @@ class Status:
 def report(topology: Json, seen: dict[str, Json], unfinished: list[str]) -> Json:
     if not seen:
         return {"healthy": False, "lines": ["No host answers, so the cluster's state is unknown. Check SSH and sudo."]}
-    status = Status(topology, seen)
+    status = Status(topology, seen, unfinished)
     rows = [*status.leadership(), *status.replication(), *status.settings(), *status.hosts(), *status.etcd()]
     rows += [*status.other_site(), *status.backups(), *status.archiving(), *status.identity(), *status.resources()]
     waiting = [name for name, pending in status.facts("pending").items() if pending]

@@ -6,6 +6,22 @@
       ansible.builtin.command: /usr/local/sbin/pg-ha-keep-vip check
       changed_when: false
 
+    - name: Ask Keepalived for its state
+      ansible.builtin.command: /usr/local/sbin/pg-ha-vip-ready
+      register: vip_ready
+      changed_when: false
+      # A check that has just recovered takes a moment to count.
+      until: vip_ready.rc == 0
+      retries: 3
+      delay: 2
+      failed_when: false
+
+    - name: Every Keepalived can take the VIP
+      ansible.builtin.assert:
+        that: vip_ready.rc == 0
+        fail_msg: "{{ vip_ready.stdout | default('', true) or vip_ready.msg }}"
+        quiet: true
+
     - name: Skip the standby
       ansible.builtin.import_tasks: ../tasks/skip-standby.yml
       when: topology.paired and topology.design == 'simple'

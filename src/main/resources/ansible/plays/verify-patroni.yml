@@ -89,6 +89,21 @@
         quiet: true
       when: topology.replication.synchronous
 
+    - name: Read whether commits wait
+      ansible.builtin.command:
+        cmd: runuser -u postgres -- psql -XAtqc "SHOW synchronous_commit"
+        chdir: /
+      register: commit_mode
+      changed_when: false
+      when: topology.replication.commits_wait
+
+    - name: Commits wait for a standby
+      ansible.builtin.assert:
+        that: commit_mode.stdout not in ["off", "local"]
+        fail_msg: synchronous_commit is {{ commit_mode.stdout }} on this host, unlike in the files. status.yml prints the command that helps.
+        quiet: true
+      when: topology.replication.commits_wait
+
     - name: Read which standbys a commit would wait for
       ansible.builtin.command:
         cmd: runuser -u postgres -- psql -XAtqc "SHOW synchronous_standby_names"

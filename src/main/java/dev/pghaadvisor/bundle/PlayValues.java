@@ -7,6 +7,7 @@ import java.util.Map;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.FailoverLimits;
 import dev.pghaadvisor.plan.network.Urls;
 import dev.pghaadvisor.plan.shape.Platform;
 
@@ -44,7 +45,7 @@ final class PlayValues {
 		values.put("patroni", ordered("ttl", plan.patroni().ttl(), "loop_wait", plan.patroni().loopWait(), "curl",
 				cluster.view().curlToPatroni()));
 		values.put("replication", ordered("synchronous", plan.synchronous().on(), "strict", plan.synchronous().strict(),
-				"standbys", plan.synchronous().nodeCount()));
+				"standbys", plan.synchronous().nodeCount(), "commits_wait", FailoverLimits.commitsWait(plan)));
 		values.put("etcd",
 				ordered("existing", cluster.existingEtcd(), "v2", cluster.etcdV2(), "namespace",
 						cluster.view().etcd().namespace(), "url", cluster.urls().etcd(Urls.LOOPBACK), "command",

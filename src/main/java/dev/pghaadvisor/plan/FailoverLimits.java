@@ -51,6 +51,11 @@ public final class FailoverLimits {
 				Messages.text("setting.unconfirmed-commits"));
 	}
 
+	/** Returns whether the files make commits wait for a replica. */
+	public static boolean commitsWait(ClusterPlan plan) {
+		return plan.synchronous().on() && !unsafeSettings(plan.inventory(), true).contains("synchronous_commit");
+	}
+
 	static List<String> unsafeSettings(Inventory inventory, boolean synchronous) {
 		return inventory.ownSettings()
 			.stream()

@@ -108,6 +108,7 @@ place /etc/haproxy/haproxy.cfg root root 644 '/usr/sbin/haproxy -c -f' 'reload:h
 place /etc/systemd/system/haproxy.service.d/pg-ha.conf root root 644 '' 'daemon-reload'
 place /etc/keepalived/check.sh root root 755 '/bin/sh -n' ''
 place /usr/local/sbin/pg-ha-keep-vip root root 755 '/bin/sh -n' ''
+place /usr/local/sbin/pg-ha-vip-ready root root 755 '/bin/sh -n' ''
 place /etc/keepalived/keepalived.conf root root 644 '/usr/sbin/keepalived -t -f' 'reload:keepalived.service'
 place /etc/systemd/system/keepalived.service.d/pg-ha.conf root root 644 '' 'daemon-reload'
 place /etc/systemd/system/keepalived.service.d/pg-ha-order.conf root root 644 '' 'daemon-reload'

@@ -74,6 +74,7 @@ if [ ! -d "$claim" ]; then
 		/etc/systemd/system/haproxy.service.d/pg-ha.conf \
 		/etc/keepalived/check.sh \
 		/usr/local/sbin/pg-ha-keep-vip \
+		/usr/local/sbin/pg-ha-vip-ready \
 		/etc/keepalived/keepalived.conf \
 		/etc/systemd/system/keepalived.service.d/pg-ha.conf \
 		/etc/systemd/system/keepalived.service.d/pg-ha-order.conf \

@@ -122,6 +122,7 @@ if [ ! -d "$claim" ]; then
 		/usr/local/sbin/pg-ha-switchover \
 		/etc/keepalived/check.sh \
 		/usr/local/sbin/pg-ha-keep-vip \
+		/usr/local/sbin/pg-ha-vip-ready \
 		/etc/keepalived/keepalived.conf \
 		/etc/systemd/system/keepalived.service.d/pg-ha.conf \
 		/etc/systemd/system/keepalived.service.d/pg-ha-order.conf \

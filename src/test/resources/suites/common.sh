@@ -153,6 +153,9 @@ lose_leader() {
 	[ "$(leader)" != "$dead" ]
 }
 
+# random_sequence: plays the events of --seed, or of a new seed.
+random_sequence() { python3 ~/resources/lab/sequence.py "$(grep . ~/seed || echo $RANDOM)" 40; }
+
 # offer HOST...: lets these hosts install what the last `lab packages` downloaded.
 offer() {
 	local host name

@@ -55,7 +55,8 @@ final class Keepalived implements Component {
 		}
 		files.packages("keepalived").shellScript(host.platform().paths().keepalivedCheck(), "check");
 		if (host.platform().installed()) {
-			files.shellScript("/usr/local/sbin/pg-ha-keep-vip", "keep_vip").shellScript("/usr/local/sbin/pg-ha-vip-ready", "ready");
+			files.shellScript("/usr/local/sbin/pg-ha-keep-vip", "keep_vip")
+				.shellScript("/usr/local/sbin/pg-ha-vip-ready", "ready");
 		}
 		String check = "/usr/sbin/keepalived -t -f";
 		if (!host.platform().keepalivedChecksScriptsOfOthers() && host.platform().installed()) {

@@ -6,7 +6,7 @@ import java.util.Locale;
 /** The values that {@code .ci/lab} passes to the tests. */
 public enum LabOption {
 
-	SUITE, COMMIT, ANSIBLE, ONLY, CLUSTER, PLATFORM, RUNS, CAPTURE, KEEP;
+	SUITE, COMMIT, ANSIBLE, ONLY, CLUSTER, PLATFORM, RUNS, CAPTURE, KEEP, SEED, ZIP;
 
 	/** Returns the value, which is empty if the option wasn't given. */
 	public String value() {

@@ -42,7 +42,8 @@ public final class ScriptSyntax {
 		String text = script.text();
 		String rest = reduced(text);
 		// A case without a matching branch always succeeds.
-		String argument = String.join(" ", tracked.command().words()).replaceFirst(".*[.]sh (\\S+).*|.* (\\S+)", "$1$2");
+		String argument = String.join(" ", tracked.command().words())
+			.replaceFirst(".*[.]sh (\\S+).*|.* (\\S+)", "$1$2");
 		boolean understood = (rest.equals("@OK;")
 				|| (script.tests() == CheckScript.Tests.PROXY && rest.matches("@(BODY|HEAD);")))
 				&& (!text.matches("(?s)(.*\n)?case [^\n]*[$][{]?1.*") || text.contains("\n" + argument + ")"));

@@ -109,6 +109,18 @@ public final class Network {
 		this.enclosure.script("ip link set \"p-$1\" nomaster", host);
 	}
 
+	/** Leaves the interface down and without an address, as early in a boot. */
+	public void unconfigure(String host) {
+		this.enclosure.script("ip -n \"$1\" addr flush dev \"$2\"; ip -n \"$1\" link set \"$2\" down", host,
+				this.networkInterface);
+	}
+
+	/** Undoes {@link #unconfigure}. */
+	public void configure(String host, String addressAndPrefix) {
+		this.enclosure.script("ip -n \"$1\" link set \"$2\" up; ip -n \"$1\" addr add \"$3\" dev \"$2\"", host,
+				this.networkInterface, addressAndPrefix);
+	}
+
 	/** Puts the host back on the bridge. */
 	public void heal(String host) {
 		this.enclosure.script("ip link set \"p-$1\" master br0", host);

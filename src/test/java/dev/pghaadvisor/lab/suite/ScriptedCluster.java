@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 import dev.pghaadvisor.AdvisorApplication;
 import dev.pghaadvisor.advice.Advisor;
@@ -62,7 +64,7 @@ final class ScriptedCluster implements AutoCloseable {
 	ScriptedCluster(Suite suite, MockMvcTester application) throws IOException {
 		this.suite = suite;
 		this.application = application;
-		ClusterRequest request = suite.request();
+		ClusterRequest request = LabOption.ZIP.given() ? requestIn(LabOption.ZIP.value()) : suite.request();
 		Map<String, String> answers = new LinkedHashMap<>(request.answers());
 		Platform wanted = Platform.of(LabOption.PLATFORM.given() ? LabOption.PLATFORM.value()
 				: answers.getOrDefault("platform", Platform.DEBIAN_13.id()));
@@ -83,11 +85,27 @@ final class ScriptedCluster implements AutoCloseable {
 					Suite.FOLDER.toAbsolutePath().getParent().toString(), this.servers.place("resources"));
 		this.servers.give(AnswersYaml.NAME,
 				JsonMapper.shared().writeValueAsBytes(Map.of("answers", answers, "inventory", request.inventory())));
-		generate("answers", "full");
+		this.servers.give("seed", LabOption.SEED.value().getBytes(StandardCharsets.UTF_8));
+		if (LabOption.ZIP.given()) {
+			this.servers.give("answers.zip", Files.readAllBytes(Path.of(LabOption.ZIP.value())));
+		}
+		else {
+			generate("answers", "full");
+		}
 		this.servers
 			.as("unzip -q answers.zip -d first && ln -s first new && cp resources/lab/writer.py . && : >request")
 			.run()
 			.orThrow();
+	}
+
+	private static ClusterRequest requestIn(String zip) throws IOException {
+		try (ZipFile files = new ZipFile(zip)) {
+			ZipEntry answers = files.stream()
+				.filter((entry) -> entry.getName().matches("[^/]+/" + AnswersYaml.NAME))
+				.findFirst()
+				.orElseThrow(() -> new IllegalArgumentException(zip + " has no " + AnswersYaml.NAME));
+			return AnswersYaml.read(answers.getName(), files.getInputStream(answers).readAllBytes()).request();
+		}
 	}
 
 	Output run(String script, Path log) throws IOException, InterruptedException {
@@ -125,7 +143,15 @@ final class ScriptedCluster implements AutoCloseable {
 				hosts.stream().skip(1).forEach(this.servers.network()::cut);
 				hosts.forEach(this.servers::powerOff);
 			}
-			case "power-on" -> this.servers.powerOn(name, this.addresses.get(name));
+			case "power-on" -> {
+				this.servers.powerOn(name, this.addresses.get(name));
+				if (words.contains("offline")) {
+					this.servers.network().unconfigure(name);
+				}
+			}
+			case "connect" -> this.servers.network().configure(name, this.addresses.get(name) + "/24");
+			case "freeze" -> this.servers.machine(name).pause();
+			case "thaw" -> this.servers.machine(name).resume();
 			case "replace" -> this.servers.replace(name, this.addresses.get(name));
 			case "cut" -> this.servers.network().cut(name);
 			case "heal" -> this.servers.network().heal(name);

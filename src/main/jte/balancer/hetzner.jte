@@ -9,5 +9,5 @@
     hcloud load-balancer disable-public-interface ${cluster.name()}
     hcloud load-balancer add-target ${cluster.name()} --server SERVER --use-private-ip
 @for(var listener : values.listeners())
-    hcloud load-balancer add-service ${cluster.name()} --protocol tcp --listen-port ${listener.port()} --destination-port ${listener.target()} ${probe} --health-check-http-path '${listener.path()}'
+${"    "}hcloud load-balancer add-service ${cluster.name()} --protocol tcp --listen-port ${listener.port()} --destination-port ${listener.target()} ${probe} --health-check-http-path '${listener.path()}'
 @endfor

@@ -12,7 +12,7 @@
 @template.balancer.listeners(cluster = cluster)
 
 @if(cluster.plan().readRouting().throughBalancer())
-For writes, only the leader is healthy. For reads, a replica is healthy only if it lags by at most ${reads.limit()} of WAL (${reads.oldest()} s of writes at the peak of ${reads.peak()} MB/s). ${balancer.failsOpen() ? "If no replica is healthy, this load balancer sends readers to any host, including the leader" + (cluster.plan().readRouting().avoidsLeader() ? ", unless the driver rejects the leader (see below)." : ".") : "If no replica is healthy, readers can't connect unless your load balancer fails open." + (Reads.of(cluster.plan()).fallBack() ? " To let the leader serve reads, add the write targets to this listener as backups." : "")}
+For writes, only the leader is healthy. For reads, a replica is healthy only if it lags by at most ${reads.limit()} of WAL (${reads.oldest()} s of writes at the peak of ${reads.peak()} MB/s). ${reads.fallBack() ? "The leader is healthy for reads too, so they continue without a replica. It therefore also gets its share of the reads while the replicas are healthy." : balancer.failsOpen() ? "If no replica is healthy, this load balancer sends readers to any host, including the leader, unless the driver rejects the leader (see below)." : "If no replica is healthy, readers can't connect unless your load balancer fails open."}
 @elseif(cluster.direct())
 Only the leader is healthy. The other targets must show as unhealthy.
 @else

@@ -72,7 +72,7 @@ The playbook and the drills below bypass the load balancer and connect directly 
 @if(cluster.plan().balancer() == Balancer.AWS)
 
 
-    aws elbv2 describe-target-health --target-group-arn ARN --output text --query 'TargetHealthDescriptions[].[Target.Id,TargetHealth.State,TargetHealth.Reason]'
+${"    "}aws elbv2 describe-target-health --target-group-arn ARN --output text --query 'TargetHealthDescriptions[].[Target.Id,TargetHealth.State,TargetHealth.Reason]'
 @endif
 @endif
 ${cluster.captured("verify")}

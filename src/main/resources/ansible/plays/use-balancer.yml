@@ -6,7 +6,7 @@
       ansible.builtin.import_tasks: ../tasks/skip-standby.yml
       when: topology.paired
 
-    - name: Run the load balancer's health check for readers
+    - name: Ask whether this host is a replica within the lag limit
       ansible.builtin.uri:
         url: "{{ here.patroni_url }}/replica?lag={{ topology.read_lag_limit }}"
         use_proxy: false
@@ -14,7 +14,7 @@
         status_code: [200, 503]
       register: replica
 
-    - name: Read connections go to replicas and not to the leader
+    - name: Every replica can take read connections
       ansible.builtin.assert:
         that: replica.status != primary.status
         fail_msg: "The load balancer sends no read connections here because this replica is not streaming or is too far behind."

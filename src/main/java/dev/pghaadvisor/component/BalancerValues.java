@@ -16,7 +16,6 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Flow;
 import dev.pghaadvisor.plan.Flow.Party;
 import dev.pghaadvisor.plan.Host;
-import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.network.Cidr;
@@ -76,8 +75,7 @@ public record BalancerValues(ClusterPlan plan) {
 			// Google's passthrough load balancer can't change the port.
 			boolean same = this.plan.balancer() == Balancer.GCP;
 			listeners.add(new Listener(same ? writes : Ports.BALANCER_READ, writes,
-					same ? "reads, on a second address" : "reads", "/replica?lag=" + Reads.of(this.plan).limit(),
-					false));
+					same ? "reads, on a second address" : "reads", this.plan.readRouting().probe(), false));
 		}
 		return listeners;
 	}

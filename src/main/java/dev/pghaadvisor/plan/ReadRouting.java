@@ -23,6 +23,16 @@ public record ReadRouting(ClusterPlan plan) {
 	}
 
 	/**
+	 * The path that the load balancer probes for reads. The leader passes /read-only, and
+	 * replicas still need the lag limit (Patroni, api.py). Failing open is no fallback,
+	 * because it also sends readers to a failed host.
+	 */
+	public String probe() {
+		Reads reads = Reads.of(this.plan);
+		return (reads.fallBack() ? "/read-only" : "/replica") + "?lag=" + reads.limit();
+	}
+
+	/**
 	 * Returns whether drivers must reject the leader for read connections because the
 	 * load balancer fails open.
 	 */

@@ -3,6 +3,7 @@ package dev.pghaadvisor.component;
 import java.util.HashMap;
 import java.util.Map;
 
+import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.inventory.Inventory;
@@ -63,6 +64,31 @@ class ReadsTests {
 		assertThat(config(plan(Map.of("read-fallback", "leader"))))
 			.contains("    use_backend postgresql_write if { nbsrv(postgresql_read) eq 0 }\n");
 		assertThat(config(plan(Map.of()))).doesNotContain("use_backend");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "network=aws, /read-only?lag=, /replica?lag=", "network=gcp, /read-only?lag=, /replica?lag=",
+			"network=other-cloud, /read-only?lag=, /replica?lag=",
+			"load-balancer=existing, /read-only?lag=, /replica?lag=",
+			"network=routed&drivers=multi-host, =prefer-standby, =standby" })
+	void withoutHaproxyReadsAlsoFallBackOnlyOnRequest(String entry, String fallsBack, String stops) {
+		assertThat(guide(entry + "&read-fallback=leader")).contains(fallsBack).doesNotContain(stops);
+		assertThat(guide(entry + "&read-fallback=nowhere")).contains(stops).doesNotContain(fallsBack);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "network=other-cloud, hcloud load-balancer", "network=aws, aws elbv2" })
+	void aProvidersCommandsAreCodeBlocks(String entry, String command) {
+		assertThat(guide(entry).lines().filter((line) -> line.contains(command))).isNotEmpty()
+			.allMatch((line) -> line.startsWith("    " + command));
+	}
+
+	private static String guide(String answers) {
+		ClusterPlan plan = Recommendations.ADVISOR
+			.evaluate(Recommendations
+				.answers("derive=all&criticality=internal&hosts=two&read-scaling=planned&" + answers), Map.of())
+			.plan();
+		return Components.bundle(plan, Map.of()).file("INSTALL.md").text();
 	}
 
 	/**

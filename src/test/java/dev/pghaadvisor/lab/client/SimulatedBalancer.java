@@ -7,7 +7,6 @@ import dev.pghaadvisor.lab.machine.Feed;
 import dev.pghaadvisor.lab.machine.Servers;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
-import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.network.Transport;
@@ -75,7 +74,7 @@ final class SimulatedBalancer implements AutoCloseable {
 				(plan.transport() == Transport.TLS) ? " check-ssl verify none" : ""));
 		listen(file, plan, balancer, "write", plan.write().port(), "/primary");
 		if (plan.readRouting().throughBalancer()) {
-			listen(file, plan, balancer, "read", Ports.BALANCER_READ, "/replica?lag=" + Reads.of(plan).limit());
+			listen(file, plan, balancer, "read", Ports.BALANCER_READ, plan.readRouting().probe());
 		}
 		return file.toString();
 	}

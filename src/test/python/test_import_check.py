@@ -198,3 +198,10 @@ class CheckTests(unittest.TestCase):
         self.source["roles"].append(role("clerk", databases=["shop"]))
         self.chooses("physical", """postgresqlSettings: {search_path: '"$user", shop'}""")
         self.chooses("physical", "importedRoles: [clerk shop]")
+
+    def test_the_other_changed_settings_are_listed_without_secrets(self) -> None:
+        self.set("autovacuum_vacuum_scale_factor", "0.02")
+        self.set("restore_command", "fetch --key Zq7wXk93")
+        self.set("hba_file", "/etc/postgresql/17/main/pg_hba.conf")
+        self.set("wal_level", "logical")
+        self.chooses("physical", "of the source: autovacuum_vacuum_scale_factor = 0.02, restore_command.")

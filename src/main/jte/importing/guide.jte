@@ -22,7 +22,8 @@ The check only reads. It chooses the method and lists what to change on the sour
 
 - **Applications keep their roles and passwords.** List each role with its databases under `importedRoles`, or `pg_hba.conf` rejects it. The playbooks never change these roles.
 - **The check and the cutover refuse to lock users out.** They watch the source's sessions for 2 s, so they miss jobs that aren't running. They also refuse a superuser's session in the imported databases. To go ahead anyway, add `-e ignore_logins=yes`.
-- **The source's configuration files aren't copied.** The check lists the settings that applications would notice, such as the time zone. Settings of roles and databases are copied.
+- **The source's configuration files aren't copied.** The check lists the settings that applications would notice, such as the time zone, and then the others that differ. Settings of roles and databases are copied.
+- **The source's WAL archiving ends at the cutover.** If the cluster has no archiving of its own, the check and the cutover refuse. Choose backups, or add your `archive_command` to `postgresqlSettings`, before you copy. To go on without point-in-time recovery, add `-e ignore_archiving=yes` to each stage.
 - **Read the lines that start with `Not`.** Each gives a reason against one method. After a fix, you might get a method with a shorter outage.
 
 ## 2. Copy
@@ -103,7 +104,7 @@ Neither command changes the source. If you use it again after a cutover has clos
 
 | methods | refused |
 |---|---|
-| all | users who couldn't log in, prepared transactions that stay open, a lower `max_prepared_transactions`, and roles that would gain rights |
+| all | users who couldn't log in, the end of WAL archiving, prepared transactions that stay open, a lower `max_prepared_transactions`, and roles that would gain rights |
 | physical | extension versions or libraries that a host lacks, unlogged sequences, another block or WAL segment size, and a first superuser that isn't `postgres` |
 | logical | generated columns in a replica identity, `REPLICA IDENTITY FULL` with a type such as `json`, `ALWAYS` and `REPLICA` triggers, `NOT VALID` constraints that old rows might violate, and a login that can't replicate or publish |
 | logical and dump | functions that need a `search_path` in indexes, constraints, generated columns or materialized views. Also rows that the login can't read, parts of extensions that pg_dump leaves out, newer extensions than the hosts have, TimescaleDB, and event triggers that the import can't keep from firing |

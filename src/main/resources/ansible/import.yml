@@ -6,6 +6,7 @@
 #   ansible-playbook import.yml -e stage=back -e really=yes        undoes the copy, or reopens the source
 # If the source is lost, add -e source_lost=yes. Then stage=cutover opens a finished copy, and stage=back puts it aside.
 # The copy and the cutover refuse if the source's users couldn't log in afterwards. -e ignore_logins=yes overrides that.
+# They also refuse if the source archives WAL and the cluster doesn't. -e ignore_archiving=yes overrides that.
 # After an interruption, run the same command again. -e method=physical, logical or dump overrides the check's choice.
 - name: Look for unfinished operations
   ansible.builtin.import_playbook: plays/guard.yml
@@ -22,7 +23,9 @@
   vars:
     wanted: "{{ stage | default('check') }}"
     without_source: "{{ source_lost | default('no') | string | lower in ['yes', 'true'] }}"
-    login_option: "{{ 'ignore-logins' if ignore_logins | default('no') | string | lower in ['yes', 'true'] else '' }}"
+    pg_ha_overrides: >-
+      {{ 'ignore-logins' if ignore_logins | default('no') | string | lower in ['yes', 'true'] else '' }}
+      {{ 'ignore-archiving' if ignore_archiving | default('no') | string | lower in ['yes', 'true'] else '' }}
     source_file: "{{ inventory_dir }}/secrets/source"
   tasks:
     - name: Check for misspelt variables
@@ -121,7 +124,7 @@
       block:
         - name: Compare the source with the cluster
           ansible.builtin.command:
-            argv: [/usr/local/sbin/pg-ha-import, check, "{{ method | default('') }}", "{{ login_option }}"]
+            argv: "{{ ['/usr/local/sbin/pg-ha-import', 'check', method | default('')] + pg_ha_overrides.split() }}"
             # Before 2.19, Ansible converts JSON text unless the last filter is string or to_json (STRING_TYPE_FILTERS).
             stdin: "{{ groups.postgresql | map('extract', hostvars, ['described', 'stdout']) | join('\n') | string }}"
           register: checked
@@ -203,7 +206,7 @@
     - name: Cut over
       ansible.builtin.import_tasks: tasks/import-step.yml
       vars:
-        import_verb: "{{ 'open-copy' if without_source | bool else 'cut-over ' ~ login_option }}"
+        import_verb: "{{ 'open-copy' if without_source | bool else 'cut-over ' ~ pg_ha_overrides }}"
       when: inventory_hostname == worker and wanted == 'cutover'
 
     - name: Reopen the source

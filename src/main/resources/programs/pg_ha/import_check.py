@@ -22,6 +22,11 @@ BEHAVIOUR = re.compile(
     r"|standard_conforming_strings|backslash_quote|array_nulls|extra_float_digits|temp_.*(buffers|limit)|.*[.].*"
     r"|max_(pred_)?locks_per_transaction|max_stack_depth|transform_null_equals|lo_compat_privileges|xmlbinary"
 )
+# Settings that only describe the source's own installation, or that other lines of the report cover.
+LOCAL = re.compile(
+    r".*_(file|directory)|unix_socket_.*|listen_addresses|port|cluster_name|shared_preload_libraries"
+    r"|archive_(mode|command|library)"
+)
 OWN_ROLES = ("postgres", "replicator", "rewind_user", "prometheus", "pooler.auth")
 
 
@@ -247,13 +252,24 @@ class Check:
             least["max_active_replication_origins"] = count + 2
         return {name: str(value) for name, value in least.items() if int(self.setting(name, self.cluster)) < value}
 
-    def lost_settings(self) -> dict[str, str]:
+    def differing_settings(self) -> dict[str, str]:
         ours = self.cluster["settings"]
         return {
             name: row["value"]
             for name, row in self.source["settings"].items()
-            if row["changed"] and BEHAVIOUR.fullmatch(name) and ours.get(name, {}).get("value") != row["value"]
+            if row["changed"] and ours.get(name, {}).get("value") != row["value"]
         }
+
+    def lost_settings(self) -> dict[str, str]:
+        return {name: value for name, value in self.differing_settings().items() if BEHAVIOUR.fullmatch(name)}
+
+    def other_settings(self) -> list[str]:
+        """Only numbers and switches are shown, because a command or a connection string can contain a secret."""
+        return [
+            f"{name} = {value}" if re.fullmatch(r"on|off|-?[\d.]+[a-zA-Z]{0,3}", value) else name
+            for name, value in self.differing_settings().items()
+            if not BEHAVIOUR.fullmatch(name) and not LOCAL.fullmatch(name)
+        ]
 
     def locked_out(self) -> list[str]:
         """Returns a line for importedRoles for each login that the cluster's pg_hba.conf would reject."""
@@ -332,6 +348,8 @@ class Check:
         ):
             if entries:
                 lines.append(f"{title}: {field}: " + yaml_text(entries))
+        if others := self.other_settings():
+            lines.append(f"The cluster also replaces these settings of the source: {', '.join(others)}.")
         ready = not (problems or changes or needed)
         lines.append("Ready to copy." if ready else "Not ready. Make these changes, then check again.")
         return {"method": method, "ready": ready, "lines": lines}

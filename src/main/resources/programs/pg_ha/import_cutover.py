@@ -7,6 +7,7 @@ from pathlib import Path
 
 from pg_ha import (
     config,
+    import_archiving,
     import_extensions,
     import_health,
     import_logical,
@@ -122,8 +123,10 @@ def require_ready(source: Server, cluster: Server, *, ignore_logins: bool) -> No
             raise Failure(" ".join([str(failure), *import_health.replication(cluster)])) from None
 
 
-def prepare(source: Server, cluster: Server, *, ignore_logins: bool) -> None:
+def prepare(source: Server, cluster: Server, *, ignore_logins: bool, ignore_archiving: bool) -> None:
     """Does the slow work while the source still accepts writes."""
+    if not ignore_archiving and (problem := next(import_archiving.problems(source, cluster), None)):
+        raise Failure(f"{problem} {import_archiving.OVERRIDE}")
     require_ready(source, cluster, ignore_logins=ignore_logins)
     if state["method"] == "logical":
         import_proof.before_closing(source, cluster)
@@ -243,7 +246,7 @@ def drain_or_reopen(source: Server, cluster: Server) -> str:
         raise Failure(f"{sentence(error)} The source accepts writes again.") from None
 
 
-def cut_over(*, ignore_logins: bool = False) -> None:
+def cut_over(*, ignore_logins: bool = False, ignore_archiving: bool = False) -> None:
     source, cluster = same_source(), servers.cluster()
     untouched = "The cutover hasn't closed the source."
     unfinished = "The source stays closed. Run stage=cutover again to open the cluster."
@@ -254,7 +257,7 @@ def cut_over(*, ignore_logins: bool = False) -> None:
             (import_source.require_same_server if physical else import_source.require_same_databases)(source)
     if state["phase"] == "following":
         with leaving(untouched):
-            prepare(source, cluster, ignore_logins=ignore_logins)
+            prepare(source, cluster, ignore_logins=ignore_logins, ignore_archiving=ignore_archiving)
             save(phase="cutting-over", closed=time.time())
     if state["phase"] == "cutting-over":
         proof = drain_or_reopen(source, cluster)

@@ -10,7 +10,8 @@ pg-ha-import stop SOURCE        stops this member, to follow the source. With "n
 pg-ha-import lead               starts this member before the others
 pg-ha-import follows            waits until every member follows the source
 pg-ha-import cut-over           stops writes on the source, and opens the cluster
-                                Both check METHOD and cut-over take "ignore-logins", to lock some users out
+                                Both check METHOD and cut-over take "ignore-logins", to lock some users out,
+                                and "ignore-archiving", to end the source's WAL archiving without a replacement
 pg-ha-import weak-commits       lists the roles and databases whose commits don't wait for a replica
 pg-ha-import abandon            undoes a copy before the cutover
 pg-ha-import open-copy          opens a finished copy whose source is lost
@@ -31,6 +32,7 @@ from pathlib import Path
 
 from pg_ha import (
     config,
+    import_archiving,
     import_cutover,
     import_expressions,
     import_extensions,
@@ -59,6 +61,7 @@ ROLE_PASSWORDS = Path("/etc/pg-ha/role_passwords")
 SLOTS = """SELECT wal_status, active, pg_current_wal_lsn() - coalesce(confirmed_flush_lsn, restart_lsn) AS lag
     FROM pg_replication_slots WHERE starts_with(slot_name, %s)"""
 IGNORE_LOGINS = "ignore-logins"
+IGNORE_ARCHIVING = "ignore-archiving"
 UNFINISHED = {
     "cutting-over": "The cutover closes the source. If it has stopped, run stage=cutover or stage=back.",
     "committed": "The source is closed. If the cutover has stopped, run stage=cutover to open the cluster.",
@@ -90,7 +93,7 @@ def host() -> None:
     print(json.dumps(facts))
 
 
-def check(method: str = "", option: str = "") -> None:
+def check(method: str = "", *options: str) -> None:
     if method not in ("", *METHODS):
         raise Failure(f"There is no method {method}. Use one of {', '.join(METHODS)}.")
     source, cluster = servers.source(), servers.cluster()
@@ -117,8 +120,16 @@ def check(method: str = "", option: str = "") -> None:
         *import_extensions.find(source, cluster, names, hosts),
     ]
     logins = list(import_logins.problems(source, cluster, names, import_logins.sessions(source, names), copied=False))
-    blockers = [] if option == IGNORE_LOGINS else [f"{problem} {import_logins.OVERRIDE}" for problem in logins]
-    remarks = import_roles.weak_commits(source) + ([] if blockers else logins)
+    blockers: list[str] = []
+    remarks = [*import_roles.weak_commits(source), *import_archiving.remarks(source, cluster)]
+    for option, override, problems in (
+        (IGNORE_LOGINS, import_logins.OVERRIDE, logins),
+        (IGNORE_ARCHIVING, import_archiving.OVERRIDE, list(import_archiving.problems(source, cluster))),
+    ):
+        if option in options:
+            remarks += problems
+        else:
+            blockers += [f"{problem} {override}" for problem in problems]
     checked = Check(found, import_survey.survey(cluster), hosts, passwords, admitted, traps, blockers, remarks)
     print(json.dumps(checked.report(method)))
 
@@ -246,7 +257,7 @@ def weak_commits() -> None:
 
 
 @locked()
-def cut_over(option: str = "") -> None:
+def cut_over(*options: str) -> None:
     # A shutdown of this host or a lost terminal must reopen the source too.
     for number in (signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, signal.default_int_handler)
@@ -254,7 +265,7 @@ def cut_over(option: str = "") -> None:
     if state.get("unproven"):
         open_copy()
     else:
-        import_cutover.cut_over(ignore_logins=option == IGNORE_LOGINS)
+        import_cutover.cut_over(ignore_logins=IGNORE_LOGINS in options, ignore_archiving=IGNORE_ARCHIVING in options)
 
 
 def go_back(step: Callable[[], None]) -> None:

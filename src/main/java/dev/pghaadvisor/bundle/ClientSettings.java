@@ -31,7 +31,8 @@ public record ClientSettings(List<Message> notes, List<Driver> drivers) {
 	public static ClientSettings of(ClusterPlan plan) {
 		EntryPoint entry = new EntryPoint(plan);
 		List<Message> notes = new ArrayList<>(List.of(Message.of("connect.why"),
-				Message.of("connect.password").then(entry.tls() ? Message.of("connect.authority") : Message.NONE)));
+				Message.of("connect.password").then(entry.tls() ? Message.of("connect.authority") : Message.NONE),
+				Message.of("connect.sessions")));
 		if (plan.shape().entry().balanced()) {
 			notes.add((entry.unnamed() ? Message.of("connect.balancer") : Message.NONE)
 				.then(Message.of("connect.behind-balancer")));

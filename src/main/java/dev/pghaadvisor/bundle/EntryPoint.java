@@ -101,10 +101,17 @@ public record EntryPoint(ClusterPlan plan) {
 				: "");
 	}
 
+	/**
+	 * Returns whether each transaction can get another session. Otherwise, a driver's
+	 * pool must keep resetting its sessions.
+	 */
+	public boolean poolsTransactions() {
+		return this.plan.shape().addOns().pooler() == AddOns.Pooler.TRANSACTION;
+	}
+
 	/** Returns whether the pooler loses server-side prepared statements. */
 	public boolean losesStatements() {
-		return this.plan.shape().addOns().pooler() == AddOns.Pooler.TRANSACTION
-				&& !this.plan.shape().platform().recentPgBouncer();
+		return poolsTransactions() && !this.plan.shape().platform().recentPgBouncer();
 	}
 
 	/**

@@ -30,4 +30,29 @@ class ClientSettingsTests {
 		});
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "none, false", "session, false", "transaction, true" })
+	void npgsqlResetsItsSessionsUnlessThePoolerSharesThem(String pooler, boolean skipsReset) {
+		assertThat(npgsql("pooler=" + pooler).contains("No Reset On Close=true")).isEqualTo(skipsReset);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "network=routed&drivers=multi-host", "sites=two" })
+	void npgsqlGetsTheTargetOfSeveralHostsOutsideItsString(String answers) {
+		assertThat(npgsql(answers)).contains(".BuildMultiHost().WithTargetSession(TargetSessionAttributes.ReadWrite)")
+			.doesNotContain("Target Session Attributes=");
+	}
+
+	private static String npgsql(String answers) {
+		ClusterPlan plan = Recommendations.ADVISOR.evaluate(Recommendations.answers("derive=all&" + answers), Map.of())
+			.plan();
+		return ClientSettings.of(plan)
+			.drivers()
+			.stream()
+			.filter((driver) -> driver.id().equals("npgsql"))
+			.findFirst()
+			.orElseThrow()
+			.code();
+	}
+
 }

@@ -66,16 +66,18 @@ final class MemberChecks {
 			.of(files.stream().filter((file) -> file.isWhole() == files.get(0).isWhole()).toList(),
 					(file) -> List.of(file.at("scope").text(), file.namespace(), file.at("etcd3").isSet()))
 			.orElseThrow();
+		Impact impact = setup.mightBeSeveral() ? Impact.DOUBT : Impact.NO_WRITES;
 		for (PatroniFile file : files) {
 			if (differ(first.at("scope").text(), file.at("scope").text())) {
-				verdict.found(file.at("scope").line(), first.at("scope").line().shown());
+				verdict.found(Severity.DATA_LOSS, impact, file.at("scope").line(), first.at("scope").line().shown());
 			}
 			if (differ(first.namespace(), file.namespace())) {
-				verdict.found(file.at("namespace").or(first.at("namespace")).line(),
+				verdict.found(Severity.DATA_LOSS, impact, file.at("namespace").or(first.at("namespace")).line(),
 						"namespace: /" + first.namespace() + "/");
 			}
 			if (first.etcd().isSet() && file.etcd().isSet() && first.at("etcd3").isSet() != file.at("etcd3").isSet()) {
-				verdict.found(file.etcd().line().keyOnly(), first.at("etcd3").isSet() ? "etcd3:" : "etcd:");
+				verdict.found(Severity.DATA_LOSS, impact, file.etcd().line().keyOnly(),
+						first.at("etcd3").isSet() ? "etcd3:" : "etcd:");
 			}
 		}
 	}

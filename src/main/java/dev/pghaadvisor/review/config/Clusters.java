@@ -6,12 +6,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.paste.Line;
+import dev.pghaadvisor.review.paste.Passage;
 import dev.pghaadvisor.review.paste.UnreadableInputException;
 import dev.pghaadvisor.review.paste.Upload;
 import dev.pghaadvisor.text.Message;
@@ -31,11 +33,11 @@ final class Clusters {
 	Clusters(List<Part> parts) {
 		this.parts = parts;
 		List<PatroniFile> files = PatroniVariables.members(parts);
-		List<Set<String>> listed = Stream
+		List<Set<Address>> listed = Stream
 			.concat(Part.values(parts, HaproxyFile.class).stream().flatMap((file) -> file.writes().stream()),
 					Part.values(parts, MemberList.class).stream())
 			.limit(Upload.MAX_FILES)
-			.map(Clusters::mentioned)
+			.map(Clusters::endpoints)
 			.toList();
 		// Files without bootstrap.dcs don't say whether they are a standby, so they join
 		// the others.
@@ -44,7 +46,8 @@ final class Clusters {
 			.toList()) {
 			this.groups.stream()
 				.filter((group) -> !areApart(group.get(0), file, files, listed))
-				.max(Comparator.comparing((group) -> scope(group.get(0)).equals(scope(file))))
+				.max(Comparator.comparing((group) -> group.get(0).scope().equals(file.scope())
+						&& !group.get(0).namesAnotherCluster(file)))
 				.ifPresentOrElse((group) -> group.add(file), () -> this.groups.add(new ArrayList<>(List.of(file))));
 			if (this.groups.size() > MOST) {
 				throw new UnreadableInputException(List.of(Message.of("refusal.clusters", MOST)), true);
@@ -62,38 +65,42 @@ final class Clusters {
 
 	/**
 	 * One member with another scope in the same DCS is more likely a mistake than a
-	 * cluster.
+	 * cluster, unless its port or a list of members says otherwise.
 	 */
 	private static boolean areApart(PatroniFile one, PatroniFile other, List<PatroniFile> all,
-			List<Set<String>> listed) {
+			List<Set<Address>> listed) {
 		if ((other.at("bootstrap/dcs").isSet() && one.isStandbyCluster() != other.isStandbyCluster())
 				|| !one.at("citus/group").text().equals(other.at("citus/group").text())) {
 			return true;
 		}
-		if (!one.isStandbyCluster() && listed.stream()
-			.anyMatch((names) -> names.contains(one.address().host()) && names.contains(other.address().host()))) {
+		boolean differ = one.namesAnotherCluster(other);
+		// Two clusters can share their hosts.
+		boolean otherPorts = differ && one.address().hasPort() && other.address().hasPort()
+				&& !one.address().port().equals(other.address().port());
+		BiPredicate<Set<Address>, PatroniFile> has = (list, file) -> otherPorts ? file.isAmong(list)
+				: names(list.stream()).contains(file.address().host());
+		if (!one.isStandbyCluster()
+				&& listed.stream().anyMatch((list) -> has.test(list, one) && has.test(list, other))) {
 			return false;
 		}
 		Set<String> own = names(one.dcsEndpoints().addresses().stream());
 		Set<String> others = names(other.dcsEndpoints().addresses().stream());
 		boolean disjoint = !own.isEmpty() && !others.isEmpty() && Collections.disjoint(own, others);
-		if (scope(one).equals(scope(other)) || scope(one).isEmpty() || scope(other).isEmpty()) {
+		if (!differ) {
 			return disjoint && own.size() > 1 && others.size() > 1
 					&& Stream.concat(own.stream(), others.stream())
 						.map((host) -> Address.of(host).isIp())
 						.distinct()
 						.count() == 1;
 		}
-		return (disjoint && !own.equals(Set.of(one.address().host()))) || one.isStandbyCluster()
+		return otherPorts || (disjoint && !own.equals(Set.of(one.address().host()))) || one.isStandbyCluster()
 				|| !one.otherDcs().equals(other.otherDcs())
+				|| listed.stream()
+					.anyMatch((list) -> names(list.stream()).size() > 1 && has.test(list, one) != has.test(list, other))
 				|| Stream.of(one, other)
 					.allMatch((file) -> all.stream()
-						.filter((peer) -> peer.at("scope").text().equals(file.at("scope").text()))
+						.filter((peer) -> peer.scope().equals(file.scope()) && !peer.namesAnotherCluster(file))
 						.count() > 1);
-	}
-
-	private static String scope(PatroniFile file) {
-		return Address.isPlaceholder(file.at("scope").text()) ? "" : file.at("scope").text();
 	}
 
 	private static Set<String> names(Stream<Address> addresses) {
@@ -103,15 +110,21 @@ final class Clusters {
 			.collect(Collectors.toSet());
 	}
 
-	private static Set<String> mentioned(Object value) {
+	private static Set<Address> endpoints(Object value) {
+		Stream<Address> all = Stream.empty();
 		if (value instanceof Proxy proxy) {
-			return names(proxy.servers().stream().map(Proxy.Server::address));
+			all = proxy.servers()
+				.stream()
+				.flatMap((one) -> Stream.of(one.address(), new Address(one.address().host(), proxy.checkPort(one))));
 		}
-		if (value instanceof EtcdFile etcd) {
-			return names(Stream.concat(etcd.peers().stream().map(Address::of),
-					etcd.at("advertise-client-urls").addresses().stream()));
+		else if (value instanceof EtcdFile etcd) {
+			all = Stream.concat(etcd.peers().stream().map(Address::of),
+					etcd.at("advertise-client-urls").addresses().stream());
 		}
-		return (value instanceof MemberList list) ? names(list.rows().stream().map(MemberList.Row::address)) : Set.of();
+		else if (value instanceof MemberList list) {
+			all = list.rows().stream().map((row) -> row.address().orPort("5432"));
+		}
+		return all.limit(Upload.MAX_PARTS).collect(Collectors.toSet());
 	}
 
 	List<ClusterFiles> all() {
@@ -122,21 +135,20 @@ final class Clusters {
 			.toList();
 	}
 
-	/** The output of commands that could be from several clusters. */
+	/** The files and outputs that could be from several clusters. */
 	List<Part> unassigned() {
 		return this.parts.stream().filter(this::isAmbiguous).toList();
 	}
 
 	private boolean isAmbiguous(Part part) {
-		return (part.value() instanceof Shared || part.value() instanceof MemberList)
-				&& owners(part.value(), part.passage().first()).size() > 1;
+		return (part.value() instanceof Shared || part.value() instanceof MemberList) ? owners(part).size() > 1
+				: byPort(part).size() > 1;
 	}
 
 	/** One HAProxy can serve several clusters. */
 	private Optional<Part> share(Part part, int group) {
-		Line first = part.passage().first();
 		if (part.value() instanceof HaproxyFile file) {
-			boolean nearest = owners(file, first).contains(group);
+			boolean nearest = owners(part).contains(group);
 			List<Proxy> own = file.proxies().stream().filter((proxy) -> {
 				List<Integer> named = byAddress(proxy);
 				return named.isEmpty() ? nearest : named.contains(group);
@@ -144,21 +156,49 @@ final class Clusters {
 			return own.stream().allMatch((proxy) -> proxy.servers().isEmpty()) ? Optional.empty() : Optional
 				.of(new Part(part.passage(), HaproxyFile.of(file.global(), own, file.dangling(), file.fragment())));
 		}
-		return Optional.of(part).filter((one) -> !isAmbiguous(one) && owners(one.value(), first).contains(group));
+		return Optional.of(part).filter((one) -> !isAmbiguous(one) && owners(one).contains(group));
 	}
 
 	private List<Integer> byAddress(Object value) {
-		Set<String> named = mentioned(value);
+		Set<Address> endpoints = endpoints(value);
+		List<Integer> exact = groupsWhere(
+				(group) -> this.groups.get(group).stream().anyMatch((file) -> file.isAmong(endpoints)));
+		if (!exact.isEmpty()) {
+			return exact;
+		}
+		Set<String> named = names(endpoints.stream());
 		List<Integer> members = groupsWhere(
 				(group) -> this.groups.get(group).stream().anyMatch((file) -> named.contains(file.address().host())));
 		return (members.isEmpty() || value instanceof EtcdFile)
 				? groupsWhere((group) -> !Collections.disjoint(this.hosts.get(group), named)) : members;
 	}
 
-	private List<Integer> owners(Object value, Line first) {
-		List<Integer> named = (value instanceof Shared shared) ? groupsWhere((group) -> this.groups.get(group)
-			.stream()
-			.anyMatch((file) -> file.isStandbyCluster() == shared.isStandbyCluster())) : byAddress(value);
+	/** A check or a pooler on a shared host names its cluster by a port. */
+	private List<Integer> byPort(Part part) {
+		if (part.value() instanceof CheckScript || part.value() instanceof PgBouncerFile
+				|| part.passage().kind() == Passage.Kind.KEEPALIVED) {
+			List<Set<String>> ports = this.groups.stream()
+				.map((group) -> group.stream()
+					.flatMap(PatroniFile::endpoints)
+					.map(Address::port)
+					.collect(Collectors.toSet()))
+				.toList();
+			return groupsWhere((group) -> ports.get(group)
+				.stream()
+				.filter((port) -> ports.stream().filter((some) -> some.contains(port)).count() == 1 && ports.size() > 1)
+				.anyMatch((port) -> part.passage().code().stream().anyMatch((line) -> line.text().contains(port))));
+		}
+		return List.of();
+	}
+
+	private List<Integer> owners(Part part) {
+		Object value = part.value();
+		Line first = part.passage().first();
+		List<Integer> named = (value instanceof Shared shared)
+				? groupsWhere((group) -> this.groups.get(group)
+					.stream()
+					.anyMatch((file) -> file.isStandbyCluster() == shared.isStandbyCluster()))
+				: byPort(part).isEmpty() ? byAddress(value) : byPort(part);
 		if (named.size() == 1 || (!named.isEmpty() && value instanceof EtcdFile)) {
 			return named;
 		}

@@ -3,6 +3,7 @@ package dev.pghaadvisor.review.config;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +36,27 @@ public record PatroniFile(Entry root, boolean fragment, Optional<Service> contai
 	/** The namespace without its slashes, or empty if it is unknown. */
 	public String namespace() {
 		return at("namespace").isSet() ? at("namespace").text().replaceAll("^/|/$", "") : isWhole() ? "service" : "";
+	}
+
+	/** The scope, or empty if it is unknown. */
+	String scope() {
+		return Address.isPlaceholder(at("scope").text()) ? "" : at("scope").text();
+	}
+
+	/** Returns whether both files state a scope or a namespace, and those differ. */
+	boolean namesAnotherCluster(PatroniFile other) {
+		return Stream.of(List.of(scope(), other.scope()), List.of(namespace(), other.namespace()))
+			.anyMatch((two) -> !two.get(0).equals(two.get(1))
+					&& two.stream().noneMatch((one) -> one.isEmpty() || Address.isPlaceholder(one)));
+	}
+
+	/** The addresses of PostgreSQL and the REST API that have a port. */
+	Stream<Address> endpoints() {
+		return Stream.of(address(), Address.of(at("restapi/connect_address").text())).filter(Address::hasPort);
+	}
+
+	boolean isAmong(Set<Address> addresses) {
+		return endpoints().anyMatch((one) -> one.isKnown() && addresses.contains(one));
 	}
 
 	/** Returns whether an absent setting really is absent. */

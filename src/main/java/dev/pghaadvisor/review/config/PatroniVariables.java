@@ -47,11 +47,17 @@ final class PatroniVariables {
 			.filter((service) -> isMember(service, files))
 			.toList();
 		Map<Line, PatroniFile> unused = new LinkedHashMap<>();
-		Part.values(files, PatroniFile.class).forEach((file) -> unused.put(file.root().line(), file));
+		List<PatroniFile> all = Part.values(files, PatroniFile.class);
+		all.forEach((file) -> unused.put(file.root().line(), file));
 		List<PatroniFile> members = new ArrayList<>();
 		for (Service service : services) {
-			Optional<PatroniFile> file = mounted(service, files)
-				.or(() -> likely(service, Part.values(files, PatroniFile.class), services.size()));
+			Optional<PatroniFile> file = mounted(service, files).or(() -> named(service, all))
+				.or(() -> likely(service,
+						all.stream()
+							.filter((one) -> !hasOwnAddress(one, service) || (unused.containsKey(one.root().line())
+									&& services.stream().allMatch((other) -> named(other, List.of(one)).isEmpty())))
+							.toList(),
+						all.size(), services.size()));
 			file.ifPresent((one) -> unused.remove(one.root().line()));
 			// The image can have a file of its own.
 			members.add(applied(file.orElse(new PatroniFile(Entry.of(service.line(), ""), true)), service));
@@ -104,15 +110,37 @@ final class PatroniVariables {
 		return service.variable("PATRONI_CONFIGURATION").or(service.variable("SPILO_CONFIGURATION"));
 	}
 
-	private static Optional<PatroniFile> likely(Service service, List<PatroniFile> files, int services) {
-		boolean shared = files.size() == 1 && (services == 1 || (service.variable("PATRONI_NAME").isSet()
-				&& namedFiles(service).noneMatch((path) -> path.matches(".*\\d.*"))));
+	/** The file with the service's name, or else with its address. */
+	private static Optional<PatroniFile> named(Service service, List<PatroniFile> files) {
 		return files.stream()
 			.filter((file) -> service.isCalled(file.at("name").text()))
 			.findFirst()
 			.or(() -> files.stream()
-				.filter((file) -> shared || !file.at("name").isSet() || Address.isPlaceholder(file.at("name").text()))
-				.max(Comparator.comparing((file) -> service.line().closeness(file.root().line()))));
+				.filter((file) -> !file.at("name").isSet() && service.isCalled(file.address().shortHost()))
+				.findFirst());
+	}
+
+	/** Such a file only suits one container. */
+	private static boolean hasOwnAddress(PatroniFile file, Service service) {
+		return file.address().isKnown() && !service.variable("PATRONI_POSTGRESQL_CONNECT_ADDRESS").isSet()
+				&& !service.variable("PATRONI_RESTAPI_CONNECT_ADDRESS").isSet();
+	}
+
+	/** Returns whether nothing says which of several members' files a service runs. */
+	static boolean isUnpaired(Service service, List<Part> parts) {
+		List<PatroniFile> files = Part.values(parts, PatroniFile.class);
+		return mounted(service, parts).or(() -> named(service, files)).isEmpty() && files.stream()
+			.filter((file) -> !file.at("name").isSet() && hasOwnAddress(file, service))
+			.count() > 1;
+	}
+
+	private static Optional<PatroniFile> likely(Service service, List<PatroniFile> candidates, int files,
+			int services) {
+		boolean shared = files == 1 && (services == 1 || (service.variable("PATRONI_NAME").isSet()
+				&& namedFiles(service).noneMatch((path) -> path.matches(".*\\d.*"))));
+		return candidates.stream()
+			.filter((file) -> shared || !file.at("name").isSet() || Address.isPlaceholder(file.at("name").text()))
+			.max(Comparator.comparing((file) -> service.line().closeness(file.root().line())));
 	}
 
 	private static void applyToNearest(List<PatroniFile> members, Service service) {

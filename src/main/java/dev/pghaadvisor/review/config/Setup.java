@@ -59,6 +59,21 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 			.orElse("");
 	}
 
+	/**
+	 * Returns whether files name different clusters, and neither HAProxy nor
+	 * {@code patronictl list} shows that they are meant to be one.
+	 */
+	public boolean mightBeSeveral() {
+		List<PatroniFile> files = this.patroni.stream().filter(PatroniFile::namesAMember).limit(MOST_MEMBERS).toList();
+		Set<String> listed = Stream
+			.concat(servers().stream().flatMap((server) -> Stream.of(server.name(), server.address().host())),
+					this.list.stream().flatMap((table) -> table.rows().stream()).map((row) -> row.address().host()))
+			.collect(Collectors.toSet());
+		return files.stream()
+			.filter((file) -> !listed.contains(file.address().host()) && !listed.contains(file.at("name").text()))
+			.anyMatch((file) -> files.stream().anyMatch(file::namesAnotherCluster));
+	}
+
 	/** The name of the DCS, unless it is etcd or unknown. */
 	public Optional<String> otherDcs() {
 		return this.patroni.stream().flatMap((file) -> file.otherDcs().stream()).findFirst();

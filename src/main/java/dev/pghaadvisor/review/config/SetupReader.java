@@ -375,6 +375,10 @@ public final class SetupReader {
 				this.unread.putIfAbsent(Topic.VARIABLES, service.line());
 				note("note.env-file", service.line());
 			}
+			else if (PatroniVariables.isUnpaired(service, Part.holding(this.parts, PatroniFile.class))) {
+				this.unread.putIfAbsent(Topic.VARIABLES, service.line());
+				note("note.unpaired", service.line());
+			}
 			return;
 		}
 		PgBouncerFile.of(service).ifPresent((file) -> added(passage, file, ""));

@@ -43,11 +43,13 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 		Databases databases = new Databases(setup, members, logins);
 		Proxies proxies = new Proxies(setup, members, databases);
 		Dcs dcs = new Dcs(setup, members);
+		// Files of two clusters needn't agree.
+		State worst = setup.mightBeSeveral() ? State.DOUBTFUL : State.BROKEN;
 		// Variables that couldn't be read can override Patroni's side of any link.
 		UnaryOperator<Link> fair = (link) -> setup.companions().unread().contains(Topic.VARIABLES)
 				&& link.lane() != Lane.BACKUP && link.program() != Program.VIP
-						? link.atWorst(State.UNKNOWN, Need.UNREAD)
-						: link.lines().stream().anyMatch(Line::isCut) ? link.atWorst(State.UNKNOWN, Need.HIDDEN) : link;
+						? link.atWorst(State.UNKNOWN, Need.UNREAD) : link.lines().stream().anyMatch(Line::isCut)
+								? link.atWorst(State.UNKNOWN, Need.HIDDEN) : link.atWorst(worst, Need.LIST);
 		Startup startup = new Startup(setup);
 		List<Link> links = Stream
 			.of(startup.entries(), new Vips(setup, members, databases).links(), proxies.links(), databases.others(),

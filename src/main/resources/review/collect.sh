@@ -98,10 +98,13 @@ mask() {
 	{ match($0, /^[ \t]*/); depth = RLENGTH; blank = $0 ~ /^[ \t\r]*$/ }
 	quote != "" { hidden++; quote = unclosed($0, quote); continued = 0; next }
 	pem { hidden++; pem = $0 !~ /-----END /; next }
-	continued || (block && (depth >= block || blank)) { hidden++; continued = $0 ~ /\\\r?$/; next }
+	# The items of a YAML list can be as deep as their key.
+	continued || (block && (depth >= block || blank || (keyed && depth == block - 1 && /^[ \t]*- /))) { hidden++; continued = $0 ~ /\\\r?$/; next }
 	(/^[ \t]*[#;!]/ && !(script && /^[ \t]*(!|;;)/) && !(NR == 1 && /^#!\//)) || (hidden && blank) { hidden++; next }
 	# A key, or a line of .pgpass or userlist.txt, can also be inside another file.
 	/^[ \t]*(-----BEGIN |[^ \t:=]+:([0-9]+|[*]):[^ :,]+:[^ :,]+:|"[^"]*"[ \t]+")/ { hidden++; pem = /-----BEGIN / && !/-----END /; next }
+	# No config format has sentences or SQL statements, but a note around a config can.
+	!script && !/^ *Maintenance mode: / && (/^[ \t>*-]*[A-Z][a-z]*,? +[A-Za-z]/ || tolower($0) ~ /^[ \t]*(create|alter) +(role|user) /) { hidden++; next }
 	{
 		opened = unclosed($0, "")
 		shell = (script && !(NR == 1 && /^#![\/a-z]+( [a-z-]+)?\r?$/)) || /(^|[{])[ \t]*(script|misc_path)[ \t]+[^{]|^Exec(Start(Pre|Post)|Stop|Reload|Condition)/
@@ -117,6 +120,9 @@ mask() {
 		if (match(low, "(auth(_data)?|conninfo|_configuration|pw)[\"" q "]?[ \t]*[:=][ \t]*")) limit(RSTART + RLENGTH)
 		if (match(low, /(auth_pass|stats[ \t]+auth|authorization:?\\?|bearer|-password|-token|-key|-secret|sshpass|setenv|-header|-send|send-binary|send-lf|tcp-check[ \t]+send|[ \t]body(-lf)?|--user|--data|^[ \t]*(user[ \t].*[ \t]password|acl))[ \t=]+|[ \t]hdr[ \t(]|(hdr[a-z_]*|cook[a-z_]*|urlp|url_param|str|hmac|jwt_verify)[(]|http\/1.[01]\\/)) limit(RSTART + RLENGTH)
 		if ((low !~ /^set -/ && match($0, /[ \t]-[a-zA-Z]*[uHd][ \t]+|[ \t]-u/)) || match(low, /[a-z0-9\/][?][a-z_-]+=/)) limit(RSTART + RLENGTH)
+		# The review reads no health check. SQL and lists of arguments have no "=" before a secret.
+		if (match(low, "(^|[{,])[ \t\"" q "]*(healthcheck|test)[\"" q "]?:([ \t\r]+|$)|--health-cmd[ =]")) limit(RSTART + RLENGTH)
+		if (match(low, "password[ \t]+(e?" q "|[$][$])|[[ \"" q "]--?(user|u|password|token|key|secret)[\"" q "]?,")) limit(RSTART + RLENGTH)
 		if (match(low, /:\/\/[^ \t]*@/)) limit(RSTART + 3)
 		if (low ~ /user(name)?"?[ \t]*[:=][ \t]*[^ \t,]+:/ && match(low, /user(name)?"?[ \t]*[:=][ \t]*/)) limit(RSTART + RLENGTH)
 		if (match(low, /-----begin /)) limit(RSTART)
@@ -133,7 +139,7 @@ mask() {
 			if (!read(substr($0, at + RSTART - 1)) && substr(" " $0, at + RSTART - 1, 1) !~ /[a-z]/) limit(at + step)
 		}
 		# Of a command, only paths and well-known words stay.
-		if (command = match(low, "(command|post_init|post_bootstrap|pre_promote|before_stop|[ \t]on_[a-z_]+)[\"" q "]?[ \t]*[:=][ \t\"" q "]*|^[ \t]*notify[a-z_]*[ \t\"]+")) {
+		if (command = match(low, "(command|entrypoint|post_init|post_bootstrap|pre_promote|before_stop|[ \t]on_[a-z_]+)[\"" q "]?[ \t]*[:=][ \t\"" q "]*|^[ \t]*notify[a-z_]*[ \t\"]+")) {
 			end = RSTART + RLENGTH
 			while (match(substr(low, end) " ", "^\"?([.]*/[a-z0-9_./%-]*|%[pf]|--stanza[= ][a-z0-9_-]+|-[fenp]|[_:.]|&&|[|][|]|test|cp|cd|mkdir|true|exit 0|pgbackrest|wal-g|[a-z-]*(push|get))[ \t\r\"" q "]+")) end += RLENGTH
 			if (end <= length(low) || closers($0) != "") limit(end)
@@ -141,7 +147,7 @@ mask() {
 		# HAProxy, Keepalived and PostgreSQL need no space before a comment.
 		if (!shell && !script && match(low, /[#!;]/) && (!cut || RSTART < cut)) { $0 = substr($0, 1, RSTART - 1); cut = 0; comment = closers($0) " # <hidden>" }
 		if (!shell && (cut || comment != "")) quote = opened
-		if ((cut || command) && low ~ /^[ \t-]*[^ \t]+:([ \t\r]|$)|^[ \t]*- /) block = depth + 1
+		if ((cut || command) && low ~ /^[ \t-]*[^ \t]+:([ \t\r]|$)|^[ \t]*- /) { block = depth + 1; keyed = low !~ /^[ \t]*- / }
 		if (!cut) { print $0 comment; next }
 		value = tolower(substr($0, cut)); gsub("[\"" q " \t\r}]", "", value)
 		start = substr($0, 1, cut - 1); sub(/:$/, ": ", start); sub(/%[pf]$/, "& ", start)
@@ -152,6 +158,9 @@ mask() {
 }
 
 supported() {
+	# A note can quote a config, but anything else in it can be a secret.
+	# shellcheck disable=SC2016 # Markdown's fences
+	if echo "$1" | grep -qiE '[.](md|markdown|rst|adoc|html?)$' || grep -qE '^\s*(```|~~~)' "$1"; then return 1; fi
 	case $1 in *.sh | *.bash | */postgresql*.conf) return ;; esac
 	# A file can start with a byte-order mark, or hold only comments.
 	tr -d '\357\273\277' <"$1" | grep -qIE "$formats" || ! grep -qavE '^\s*(#|$)' "$1"

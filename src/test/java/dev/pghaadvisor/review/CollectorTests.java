@@ -47,7 +47,13 @@ class CollectorTests {
 			"ETCD_USER=root:@", "PATRONI_HOOK=@", "    HOOK: @", "etcd-user: root:@", "TOKEN='a #\n@'",
 			"  - host all all all ldap ldapbindpasswd=\"a\n    @\"", "  - host all all all ldap ldapbindpasswd=\n    @",
 			"host all all all ldap ldapbindpasswd=\"a\nb\n@\"", "  password: it's@", "db1:5432:*:repl:@",
-			"\"app\" \"@\"", "-----BEGIN PRIVATE KEY-----\n@\n-----END PRIVATE KEY-----" })
+			"\"app\" \"@\"", "-----BEGIN PRIVATE KEY-----\n@\n-----END PRIVATE KEY-----",
+			"  test: [\"CMD\", \"etcdctl\", \"--user\", \"root:@\"]", "  test:\n  - CMD\n  - login\n  - @",
+			"  healthcheck:\n    test:\n      [CMD, login,\n      @]", "  healthcheck: {test: login @}",
+			"  entrypoint: [login, @]", "  command:\n  - login\n  - @", "  args: ['--password', '@']",
+			"ExecStart=podman run --health-cmd='login @' etcd", "CREATE ROLE web LOGIN\n  PASSWORD '@';",
+			"alter user web password '@';", "- psql -c \"ALTER ROLE web PASSWORD '@'\"", "The login is @.",
+			"- Use @ to log in" })
 	void hidesSecretsOnTheHost(String text) throws IOException {
 		assertThat(collected("scope: a\n" + text.replace("@", "Zq7wXk93").replace("%40", "@") + "\nlast: line\n"))
 			.doesNotContain("Zq7wXk93")
@@ -100,7 +106,8 @@ class CollectorTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "ETCD_INITIAL_CLUSTER=\"a.example.org=http://a.example.org:2380,B1X=http://b:2380\"",
 			"  - db1.example.org:2379", "app.ro = host=10.0.0.1", "postgresql.use_slots: true", "THIS_IP=10.0.0.1",
-			"PATRONI_ETCD3_URL=https://etcd:2379/" })
+			"PATRONI_ETCD3_URL=https://etcd:2379/", " Maintenance mode: on", "  hosts: pg-test:2379,test:2379",
+			"test = host=10.0.0.1", "host all all all password" })
 	void keepsWhatTheReviewReads(String line) throws IOException {
 		assertThat(collected("scope: a\n" + line + "\n")).endsWith(line + "\n");
 	}
@@ -120,10 +127,18 @@ class CollectorTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "\"app\" \"@\"", "10.4.0.1:5432:*:repl:@", "@", "[default]\nid = @", "machine a login @",
-			"-----BEGIN PRIVATE KEY-----\n@\n-----END PRIVATE KEY-----", "apiVersion: v1\ndata:\n  a: @", "\0@" })
+			"-----BEGIN PRIVATE KEY-----\n@\n-----END PRIVATE KEY-----", "apiVersion: v1\ndata:\n  a: @", "\0@",
+			"log in with @\n```yaml\nscope: a\n```" })
 	void namesAFileOfAnotherFormatAsSkipped(String text) throws IOException {
 		assertThat(collected(text.replace("@", "Zq7wXk93") + "\n")).doesNotContain("Zq7wXk93")
 			.contains("<skipped>", "file: Skipped");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "notes.md", "README.MD", "setup.rst" })
+	void skipsANoteThatQuotesAConfig(String name) throws IOException {
+		assertThat(collected(name, "scope: a\nlog in with Zq7wXk93\n")).doesNotContain("Zq7wXk93")
+			.contains("<skipped>");
 	}
 
 	@Test
@@ -132,9 +147,13 @@ class CollectorTests {
 	}
 
 	private String collected(String text) throws IOException {
+		return collected("file", text);
+	}
+
+	private String collected(String name, String text) throws IOException {
 		Output output = Command
 			.of("sh", Path.of("src/main/resources/review/collect.sh").toAbsolutePath().toString(),
-					Files.writeString(this.folder.resolve("file"), text).toString())
+					Files.writeString(this.folder.resolve(name), text).toString())
 			.run();
 		output.orThrow();
 		return output.text();

@@ -9,8 +9,8 @@ These files are for PostgreSQL ${version} on ${cluster.platform().title()}.
 
 | task | playbook | outage |
 |---|---|---|
-| [Minor versions and security updates](#minor-updates) | `update.yml` | ${cluster.single() ? "one restart" : "one switchover"} |
-| [Extensions](#extensions) | `update.yml -e extensions=yes` | ${cluster.single() ? "one restart" : "one switchover"} |
+| [Minor versions and security updates](#minor-updates) | `update.yml` | ${cluster.single() ? "one restart" : "one switchover"}${cluster.keepalived() && !cluster.direct() ? ", and each move of the VIP" : ""} |
+| [Extensions](#extensions) | `update.yml -e extensions=yes` | ${cluster.single() ? "one restart" : "one switchover"}${cluster.keepalived() && !cluster.direct() ? ", and each move of the VIP" : ""} |
 | [A new major version](#major-upgrades) | `upgrade.yml` | while the leader copies its data${cluster.plan().synchronous().strict() ? ", and until a replica is cloned" : ""} |
 | [Undo a major upgrade](#roll-back) | `rollback.yml` | one cluster restart${cluster.plan().synchronous().strict() ? ", and until a replica is cloned" : ""} |
 
@@ -24,7 +24,7 @@ Unattended upgrades skip the cluster's main packages. Read the release notes, th
 
     ansible-playbook update.yml
 
-The playbook updates one host at a time and continues only while the cluster is healthy. ${cluster.single() ? "PostgreSQL restarts, which closes all sessions." : "The leader is updated last, after a [switchover](OPERATIONS.md#switch-over)."} The playbook rejects versions that these files don't support. After each database host, it queries every database there.
+The playbook updates one host at a time and continues only while the cluster is healthy. ${cluster.single() ? "PostgreSQL restarts, which closes all sessions." : "The leader is updated last, after a [switchover](OPERATIONS.md#switch-over)."}${cluster.keepalived() ? cluster.direct() ? " The VIP follows the leader. If the update restarts Keepalived there without a switchover, the VIP is briefly gone." : " **An update of Keepalived moves the VIP off its host, which closes all sessions.** That happens again if the VIP moves to a host that isn't updated yet." : ""} The playbook rejects versions that these files don't support. After each database host, it queries every database there.
 
 @if(cluster.plan().shape().holdsClients())
 While the old leader relays pooled sessions, the playbook restarts its PostgreSQL but not its Patroni, unless Patroni or `python3-etcd` was updated. That Patroni keeps its old `libpq`. Run `systemctl restart patroni` there once `pg-ha-switchover relayed` prints 0.

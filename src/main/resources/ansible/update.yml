@@ -1,4 +1,5 @@
 # Updates packages on a running cluster, one host at a time. The leader is updated last, after a switchover.
+# With HAProxy, updating Keepalived moves the VIP, which also closes all sessions and can happen more than once.
 # A single server restarts instead, which closes all sessions. See UPGRADE.md.
 #   ansible-playbook update.yml                      updates everything except extensions
 #   ansible-playbook update.yml -e extensions=yes    also updates the extensions, in every database
@@ -85,6 +86,8 @@
           ' Pooled clients wait during a switchover. Updates of Patroni, python3-etcd, PgBouncer, HAProxy or Keepalived still close their sessions.'
           if topology.holds_clients else ' Its sessions close during a switchover.')
           if inventory_hostname == first_leader.stdout and updating.database else '' }}{{
+          ' If this host has the VIP when its turn comes, the update moves the VIP, which closes all sessions.'
+          if 'haproxy' in here.roles and 'keepalived' in updating.services else '' }}{{
           (' To also update ' ~ updating.left_out | join(', ') ~ ', add -e extensions=yes.') if updating.left_out else '' }}
 
     - name: Download the packages before anything is restarted

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
@@ -18,7 +19,8 @@ import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.rules.Preset;
 
 /**
- * The outages that the lab measured with today's files.
+ * The outages that the lab measured with today's files. The defaults and each preset keep
+ * their latest recording until there is such a one.
  *
  * @param clusters the recorded clusters, in the order of the presets, with changed files
  * last
@@ -33,12 +35,14 @@ public record CurrentFigures(List<Cluster> clusters) {
 	}
 
 	/**
-	 * A current recording.
+	 * One recording.
 	 *
 	 * @param defaults whether the default answers lead to this layout and these timers
 	 * @param presets the presets that do
+	 * @param earlierFiles whether a file that affects failovers has changed since
 	 */
-	public record Cluster(EvidenceTable table, Evidence evidence, boolean defaults, List<Preset> presets) {
+	public record Cluster(EvidenceTable table, Evidence evidence, boolean defaults, List<Preset> presets,
+			boolean earlierFiles) {
 
 		public Cluster {
 			presets = List.copyOf(presets);
@@ -51,16 +55,27 @@ public record CurrentFigures(List<Cluster> clusters) {
 		Predicate<Evidence> usual = recordingOf(advisor, Derive.wizardDefaults(advisor.questionnaire()));
 		Map<Preset, Predicate<Evidence>> recorded = presets.stream()
 			.collect(Collectors.toMap(Function.identity(), (preset) -> recordingOf(advisor, preset.answers())));
+		List<Evidence> latest = Stream.concat(Stream.of(usual), recorded.values().stream())
+			.flatMap((matches) -> advisor.measurements()
+				.files()
+				.values()
+				.stream()
+				.filter(matches.and((one) -> one.asShipped() && !one.load().isEmpty()))
+				.max(Comparator.comparing((Evidence one) -> !advisor.withEarlierFiles(one))
+					.thenComparing(Evidence::recorded))
+				.stream())
+			.toList();
 		return new CurrentFigures(advisor.measurements()
 			.files()
 			.entrySet()
 			.stream()
-			.filter((file) -> !advisor.withEarlierFiles(file.getValue()))
+			.filter((file) -> !advisor.withEarlierFiles(file.getValue()) || latest.contains(file.getValue()))
 			.map((file) -> new Cluster(EvidenceTable.of(file.getKey(), file.getValue()), file.getValue(),
 					usual.test(file.getValue()),
 					presets.stream()
 						.filter((preset) -> recorded.getOrDefault(preset, (any) -> false).test(file.getValue()))
-						.toList()))
+						.toList(),
+					advisor.withEarlierFiles(file.getValue())))
 			.sorted(Comparator.comparing((Cluster one) -> !one.evidence().asShipped())
 				.thenComparing((one) -> !one.defaults())
 				.thenComparing((one) -> one.presets().stream().mapToInt(presets::indexOf).min().orElse(presets.size())))

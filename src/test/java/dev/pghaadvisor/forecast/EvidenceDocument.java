@@ -39,7 +39,8 @@ final class EvidenceDocument {
 
 	private static String answers(CurrentFigures.Cluster cluster) {
 		return join(Stream.concat(Stream.of("Default answers").filter((any) -> cluster.defaults()),
-				cluster.presets().stream().map(Preset::title)), ", ");
+				cluster.presets().stream().map(Preset::title)), ", ")
+				+ (cluster.earlierFiles() ? " (earlier files)" : "");
 	}
 
 	/** One failure, with and without HAProxy. */

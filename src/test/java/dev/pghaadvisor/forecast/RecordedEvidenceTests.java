@@ -90,7 +90,7 @@ class RecordedEvidenceTests {
 	}
 
 	@Test
-	void noRunOfTodaysFilesExceedsTodaysForecast() {
+	void noRunOfTheLatestRecordingsExceedsTodaysForecast() {
 		Advisor advisor = new Advisor(EvidenceJudge.BOOK, RECORDINGS);
 		assertThat(CurrentFigures.of(advisor).clusters()).map(CurrentFigures.Cluster::evidence)
 			.filteredOn(Evidence::asShipped)

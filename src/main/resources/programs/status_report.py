@@ -220,8 +220,8 @@ class Status:
         if shared_commit_mode(self.config) in WITHOUT_WAITING:
             yield Row("What helps", "On a database host, run: hactl edit-config --force -p synchronous_commit=null")
         else:
-            reset = "runuser -u postgres -- psql -c 'ALTER SYSTEM RESET synchronous_commit' -c 'SELECT pg_reload_conf()'"
-            yield from (Row("What helps", f"On {name}, run: {reset}") for name in hasty)
+            reset = "psql -c 'ALTER SYSTEM RESET synchronous_commit' -c 'SELECT pg_reload_conf()'"
+            yield from (Row("What helps", f"On {name}, run: runuser -u postgres -- {reset}") for name in hasty)
 
     def etcd(self) -> Iterator[Row]:
         if voters := self.named("etcd"):

@@ -128,7 +128,8 @@ class Sequence:
                 cluster.on(name, "systemctl start keepalived")
             time.sleep(5)
         else:
-            able = ("sync_standby", "quorum_standby") if cluster.topology["replication"]["synchronous"] else ("replica",)
+            synchronous = cluster.topology["replication"]["synchronous"]
+            able = ("sync_standby", "quorum_standby") if synchronous else ("replica",)
             for name in [name for name, role in cluster.roles().items() if role in able]:
                 cluster.on(name, f"hactl switchover {cluster.name} --candidate {name} --force", 60)
                 moved([name])
@@ -148,7 +149,8 @@ class Sequence:
         resumed = self.writes(bound + 30, since, steady=6)
         self.tell(f"check: {text}, and writes " + (f"resume after {resumed - since:.1f} s" if resumed else "stop"))
         if not resumed or resumed - since > bound:
-            raise Broken(f"the status said healthy, but the report's {bound:.0f} s passed:\n{cluster.play('status.yml')[1]}")
+            said = cluster.play("status.yml")[1]
+            raise Broken(f"the status said healthy, but the report's {bound:.0f} s passed:\n{said}")
         self.outages["the leader's" if name == leader else "another"].append(resumed - since)
         self.faults.append((time.monotonic() + 5, text, lambda: cluster.mend(name, "off", "power-on")))
 

@@ -80,7 +80,8 @@ class Cluster:
         return self.last_leader
 
     def holders(self):
-        return [name for name in self.having("keepalived") if self.on(name, f"ip -o address show to {self.vip}").strip()]
+        has_it = f"ip -o address show to {self.vip} | grep ."
+        return [name for name in self.having("keepalived") if self.on(name, has_it)]
 
     def play(self, *words):
         done = subprocess.run(["ansible-playbook", *words], capture_output=True, text=True, timeout=900)

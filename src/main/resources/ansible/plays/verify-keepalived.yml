@@ -10,10 +10,6 @@
       ansible.builtin.command: /usr/local/sbin/pg-ha-vip-ready
       register: vip_ready
       changed_when: false
-      # A check that has just recovered takes a moment to count.
-      until: vip_ready.rc == 0
-      retries: 3
-      delay: 2
       failed_when: false
 
     - name: Every Keepalived can take the VIP

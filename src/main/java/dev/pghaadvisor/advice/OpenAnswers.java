@@ -35,8 +35,11 @@ final class OpenAnswers {
 		return (ordered && canAddWitness(intent)) ? answers.adjusted(WITNESS) : answers;
 	}
 
-	/** What to try if the preferred answers leave a requirement unmet. */
-	static Stream<Map<String, String>> alternatives(Intent intent, Layout usual) {
+	/**
+	 * What to try if the preferred answers leave a requirement unmet.
+	 * @param free whether other hosts are allowed
+	 */
+	static Stream<Map<String, String>> alternatives(Intent intent, Layout usual, boolean free) {
 		Answers answers = usual.advice().answers();
 		int typed = intent.layout().hosts().size();
 		List<Map<String, String>> all = new ArrayList<>();
@@ -55,12 +58,12 @@ final class OpenAnswers {
 			all.remove(Map.of(MODE, "by-need"));
 		}
 		all.removeIf((change) -> !change.keySet().stream().allMatch(answers::isOpen));
-		if (answers.isOpen("backups") && canAddWitness(intent)) {
+		if (free && answers.isOpen("backups") && canAddWitness(intent)) {
 			all.add(WITNESS);
 		}
 		boolean pair = answers.is("etcd", "existing") ? typed <= 2 : typed <= 1 && answers.is("sites", "two", "distant")
 				&& answers.is("hosts", "two-and-witness", "three");
-		if (pair && !usual.shape().single()) {
+		if (free && pair && !usual.shape().single()) {
 			// A server in each site needs fewer hosts than a cluster and its standby, and
 			// an existing etcd doesn't fail with the leader.
 			all.add(Map.of("hosts", "two"));

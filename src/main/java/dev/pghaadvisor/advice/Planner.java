@@ -1,7 +1,6 @@
 package dev.pghaadvisor.advice;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,9 +10,6 @@ import java.util.Optional;
 import dev.pghaadvisor.advice.earlier.Upgrades;
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.layout.Layout;
-import dev.pghaadvisor.advice.layout.LayoutNotices;
-import dev.pghaadvisor.advice.layout.Layouts;
-import dev.pghaadvisor.advice.layout.Search;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.BrokenInvariantException;
@@ -24,6 +20,7 @@ import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.inventory.StatedSize;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -44,40 +41,12 @@ record Planner(Intent intent, Layout layout) {
 
 	/** Returns empty if the request has no layout. */
 	static Optional<Planner> of(RuleBook book, Intent intent) {
-		return choose(book, intent, new Search()).map((layout) -> new Planner(intent, layout));
+		return new LayoutChoice(book, intent).layout().map((layout) -> new Planner(intent, layout));
 	}
 
 	/** Judges the request's cluster without planning it. */
 	static Optional<Trial> trial(RuleBook book, Intent intent) {
-		Search search = new Search();
-		return choose(book, intent, search).flatMap(search::trial);
-	}
-
-	/**
-	 * Tries the other open settings, each with its best layout, while a requirement is
-	 * unmet.
-	 */
-	private static Optional<Layout> choose(RuleBook book, Intent intent, Search search) {
-		Layouts layouts = new Layouts(book, intent.layout(), search);
-		Answers answers = OpenAnswers.preferred(intent);
-		return fitted(layouts, intent, answers).map((usual) -> {
-			Layout best = search.best(usual,
-					OpenAnswers.alternatives(intent, usual)
-						.flatMap((change) -> fitted(layouts, intent, answers.adjusted(change)).stream())
-						.iterator());
-			return (best == usual) ? usual : best.noting(
-					LayoutNotices.otherSettings(search.trial(usual).orElseThrow(), search.trial(best).orElseThrow()));
-		});
-	}
-
-	/** Some answers depend on the layout's hosts, so they can't be replaced earlier. */
-	private static Optional<Layout> fitted(Layouts layouts, Intent intent, Answers answers) {
-		return layouts.choose(answers).flatMap((layout) -> {
-			Map<String, String> change = new HashMap<>(BackupPlace.change(intent, layout));
-			change.putAll(OpenAnswers.fitting(intent, layout));
-			change.putAll(Upgrades.suggestions(intent, layout.advice().answers()));
-			return change.isEmpty() ? Optional.of(layout) : layouts.choose(layout.advice().answers().adjusted(change));
-		});
+		return new LayoutChoice(book, intent).trial();
 	}
 
 	ClusterPlan plan() {
@@ -101,7 +70,7 @@ record Planner(Intent intent, Layout layout) {
 		if (keeps(Intent.Kept.REPLICATION) && (isRecorded() || !plan.inventory().isExample())
 				&& this.intent.answers()
 					.with(Map.of(Derive.KEY, Derive.ALL.id()))
-					.knowing(this.layout.facts())
+					.knowing(Layout.facts(this.layout.nodes()))
 					.is("replication", "quorum", "strict")) {
 			notices
 				.add(Finding.notice("replication-is-kept", Finding.Kind.KEPT, Harm.NOTE, Words.of("kept.replication")));
@@ -129,7 +98,7 @@ record Planner(Intent intent, Layout layout) {
 			fields.put(InventoryFields.HOSTS.id(), hosts.subList(0, hosts.size() - this.layout.unused()));
 			fields.put(InventoryFields.UNUSED_HOSTS.id(), this.layout.unused());
 		}
-		Shape before = this.layout.before();
+		Nodes before = this.layout.before();
 		if (before != null) {
 			remember(before, fields);
 		}
@@ -143,13 +112,13 @@ record Planner(Intent intent, Layout layout) {
 	/**
 	 * Applications keep their ports and their reporting replica when the layout changes.
 	 */
-	private void remember(Shape before, Map<String, Object> fields) {
+	private void remember(Nodes before, Map<String, Object> fields) {
 		if (before.design() != shape().design()) {
 			fields.put(InventoryFields.FORMER_DESIGN.id(), before.design().id());
 		}
 		String reporting = InventoryFields.REPORTING_HOST.id();
-		int databases = before.nodes().databases();
-		if (before.hasReportingReplica() && Objects.toString(fields.get(reporting), "").isBlank()
+		int databases = before.databases();
+		if (shape().addOns().reporting() && databases > 2 && Objects.toString(fields.get(reporting), "").isBlank()
 				&& shape().nodes().databases() > databases
 				&& this.intent.listedHosts().get(databases - 1) instanceof Map<?, ?> last
 				&& last.get("name") instanceof String name) {

@@ -1,18 +1,15 @@
 package dev.pghaadvisor.advice;
 
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.layout.Candidates;
-import dev.pghaadvisor.advice.layout.Presets;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.ClusterFacts;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Nodes;
@@ -36,13 +33,12 @@ final class SizeOptions {
 		ClusterPlan plan = cluster.plan();
 		Advice advice = plan.advice();
 		Shape chosen = plan.shape();
-		Stream<Nodes> presets = Arrays.stream(Footprint.values())
-			.filter((footprint) -> footprint.nodes().equals(chosen.nodes()) || !chosen.single()
-					&& !footprint.nodes().single() && advice.answers().get(HostsAvailable.CHOICE).allow(footprint)
-					&& Presets.suits(footprint, advice) && keepsWriting(footprint.nodes(), plan))
-			.map(Footprint::nodes);
+		HostsAvailable limit = advice.answers().get(HostsAvailable.CHOICE);
+		Stream<Nodes> presets = Candidates.ALL.stream()
+			.filter((nodes) -> !chosen.single() && nodes.preset().filter(limit::allow).isPresent()
+					&& Candidates.suits(nodes, advice) && keepsWriting(nodes, plan));
 		// Few presets survive two failures.
-		Stream<Nodes> more = Candidates.within(advice)
+		Stream<Nodes> more = Candidates.within(advice.answers(), chosen.design(), limit.most())
 			.filter((nodes) -> advice.answers().is("host-failures", "two")
 					&& nodes.databases() == chosen.nodes().databases() && nodes.hosts() > chosen.nodes().hosts()
 					&& nodes.survivesTwo() && keepsWriting(nodes, plan));

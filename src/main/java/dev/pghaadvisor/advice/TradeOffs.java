@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.layout.Standing;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.OutageBound;

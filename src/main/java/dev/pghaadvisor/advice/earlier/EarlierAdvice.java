@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.intent.DesignWish;
 import dev.pghaadvisor.advice.intent.Intent;
-import dev.pghaadvisor.advice.layout.ChosenDesign;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.questionnaire.Answer;
@@ -50,7 +49,7 @@ final class EarlierAdvice {
 
 	/** The advice for a new cluster, with the design that this request keeps or chose. */
 	static Advice advice(RuleBook book, Intent intent) {
-		return new ChosenDesign(book, keepDesign(book, intent).layout().wish()).advise(intent.answers());
+		return keepDesign(book, intent).layout().wish().advise(book, intent.answers());
 	}
 
 	/** The design that earlier releases chose, or empty if it is today's. */

@@ -4,28 +4,22 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.intent.AskedLayout;
-import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
-import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
-import dev.pghaadvisor.rules.Failover;
+import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.RuleBook;
-import dev.pghaadvisor.text.Messages;
 
-import org.springframework.util.function.SingletonSupplier;
-
-/** The layouts of one design that fit into the user's hosts, most preferred first. */
+/** The layouts that the answers allow, most preferred first. */
 public final class Candidates {
 
 	/** Stands for a rule's id if the search chose the size. */
@@ -35,9 +29,9 @@ public final class Candidates {
 
 	/**
 	 * The databases and their etcd, each without HAProxy, with it, and with two or three
-	 * hosts for it.
+	 * hosts for it. Smallest first.
 	 */
-	private static final List<Nodes> ALL = Stream
+	public static final List<Nodes> ALL = Stream
 		.of(Footprint.SIMPLE_2W.nodes(), Footprint.SIMPLE_3.nodes(), Footprint.SIMPLE_3.nodes().plus(2, Role.ETCD),
 				Footprint.SIMPLE_4W.nodes(), ETCD_APART, Nodes.of(4, Role.POSTGRESQL).plus(3, Role.ETCD))
 		.flatMap((nodes) -> Stream.of(nodes, nodes.withProxies(0), nodes.withProxies(2), nodes.withProxies(3)))
@@ -47,46 +41,50 @@ public final class Candidates {
 	private Candidates() {
 	}
 
-	/** Smallest first. */
-	public static Stream<Nodes> within(Advice advice) {
-		Answers answers = advice.answers();
-		int most = answers.get(HostsAvailable.CHOICE).most();
+	/** The layouts of a design that use at most this many hosts. */
+	public static Stream<Nodes> within(Answers answers, Design design, int hosts) {
+		boolean witnessSite = answers.is("sites", "two-and-witness");
 		return ALL.stream()
-			.filter((nodes) -> nodes.design() == advice.design() && nodes.hosts() <= most)
-			.filter((nodes) -> Presets.hasWitnessSite(advice) ? nodes.hasWitness() && nodes.preset().isPresent()
-					: nodes.databases() > 2)
+			.filter((nodes) -> nodes.design() == design && nodes.hosts() <= hosts)
+			.filter((nodes) -> witnessSite ? nodes.hasWitness() && nodes.preset().isPresent() : nodes.databases() > 2)
 			// More voters or a third proxy only help against a second failure.
 			.filter((nodes) -> answers.is("host-failures", "two")
 					|| nodes.dedicated(Role.ETCD) != 2 && nodes.dedicated(Role.HAPROXY) != 3);
 	}
 
-	/**
-	 * Requests without derived answers start from the size that earlier releases gave
-	 * them.
-	 */
-	static Stream<Layout> of(RuleBook book, Layout ruled, AskedLayout asked) {
-		Advice advice = ruled.advice();
+	/** Returns whether a layout suits the answers, whatever their limit on hosts. */
+	public static boolean suits(Nodes nodes, Advice advice) {
+		boolean two = advice.answers().is("host-failures", "two");
+		if (two && !nodes.survivesTwo() || advice.has(Effect.RequireFull.class) && nodes.design() == Design.SIMPLE) {
+			return false;
+		}
+		return advice.answers().is("sites", "two-and-witness") ? nodes.hasWitness()
+				: (two || nodes.databases() <= 3) && !lacksSubnet(nodes, advice);
+	}
+
+	/** Database hosts in different subnets can't share a virtual IP. */
+	static boolean lacksSubnet(Nodes nodes, Advice advice) {
+		return advice.answers().is("network", "routed") && nodes.dedicated(Role.HAPROXY) == 0
+				&& advice.settings().value(ClientAccess.CHOICE) == ClientAccess.KEEPALIVED;
+	}
+
+	/** The layouts for a new cluster, which has a design. */
+	static Stream<Nodes> of(RuleBook book, Advice advice, AskedLayout asked) {
 		Answers answers = advice.answers();
-		Nodes usual = ruled.shape().nodes();
-		if (usual.single() || asked.wish().kept()
-				|| answers.get(HostsAvailable.CHOICE).compareTo(HostsAvailable.THREE) < 0) {
-			return Stream.of(ruled);
+		Nodes usual = advice.settings().value(Footprint.CHOICE).nodes();
+		HostsAvailable limit = answers.get(HostsAvailable.CHOICE);
+		if (usual.single() || asked.wish().kept() || limit.compareTo(HostsAvailable.THREE) < 0) {
+			return Stream.of(usual);
 		}
 		boolean open = answers.derive() == Derive.ALL;
-		Nodes apart = (open && usual.hosts() > CountedLayout.FEWEST) ? keptApart(book, answers, usual.design()) : usual;
+		Nodes apart = (open && usual.hosts() > HostsAvailable.THREE.most()) ? keptApart(book, answers, usual.design())
+				: usual;
 		Nodes first = (open && !paysForEveryLayer(answers)) ? apart : usual;
-		// Hosts without roles get them by position, which only a preset defines.
-		boolean anyRoles = open && (asked.hosts().isEmpty() || asked.statesRoles());
-		Supplier<Advice> asIf = SingletonSupplier
-			.of(() -> advice.given().isEmpty() ? advice : book.asIf(answers, usual.design(), Failover.AUTOMATIC));
-		return Stream.concat(Stream.of(first), within(advice))
+		return Stream.concat(Stream.of(first), within(answers, usual.design(), limit.most()))
 			.distinct()
-			.filter((nodes) -> anyRoles || nodes.preset().isPresent())
+			.filter((nodes) -> open || nodes.preset().isPresent())
 			.sorted(Comparator.comparing((Nodes nodes) -> answers.is("host-failures", "two") && !nodes.survivesTwo())
-				.thenComparing((nodes) -> open && nodes.etcdOnDatabaseHosts() && !apart.etcdOnDatabaseHosts()))
-			.toList()
-			.stream()
-			.map((nodes) -> nodes.equals(usual) ? ruled : layout(advice, asIf.get(), nodes));
+				.thenComparing((nodes) -> open && nodes.etcdOnDatabaseHosts() && !apart.etcdOnDatabaseHosts()));
 	}
 
 	/** The rules' size for the load alone. The search finds out what the targets need. */
@@ -107,17 +105,6 @@ public final class Candidates {
 	private static boolean paysForEveryLayer(Answers answers) {
 		return answers.is("availability", "99.99", "99.999") && (answers.is("criticality", "mission-critical")
 				|| answers.is("criticality", "revenue") && answers.is("team", "dba-on-call"));
-	}
-
-	private static Layout layout(Advice ruled, Advice asIf, Nodes nodes) {
-		ClientAccess entry = ruled.settings().value(ClientAccess.CHOICE);
-		// Database hosts in different subnets can't share a virtual IP.
-		boolean apart = entry == ClientAccess.KEEPALIVED && ruled.answers().is("network", "routed")
-				&& nodes.dedicated(Role.HAPROXY) == 0;
-		Advice advice = GivenAdvice.ofCluster(asIf, new Built(nodes, apart ? ClientAccess.MULTI_HOST : entry),
-				ruled.given().orElse(Messages.text("size.smallest")));
-		return new Layout(ruled.given().isPresent() ? advice : advice.chosenBy(RULE), Shape.of(advice).with(nodes),
-				null, 0, List.of());
 	}
 
 }

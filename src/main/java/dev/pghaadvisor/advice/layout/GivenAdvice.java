@@ -44,15 +44,6 @@ final class GivenAdvice {
 						: advice;
 	}
 
-	/** One server has no entry point that a cluster could keep, and needs none. */
-	static ClientAccess entry(RuleBook book, Answers answers, Nodes nodes, ClientAccess usual) {
-		if (nodes.single()) {
-			return ClientAccess.DIRECT;
-		}
-		return (usual != ClientAccess.DIRECT) ? usual
-				: book.settings(answers, nodes.design()).value(ClientAccess.CHOICE);
-	}
-
 	private static Map<String, String> settings(Settings ruled, Answers answers, Built built) {
 		Map<String, String> settings = new HashMap<>();
 		settings.put(Footprint.CHOICE.id(), built.nodes().nearest().id());

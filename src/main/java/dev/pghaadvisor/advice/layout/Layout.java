@@ -3,37 +3,40 @@ package dev.pghaadvisor.advice.layout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+
+import org.jspecify.annotations.Nullable;
 
 import dev.pghaadvisor.plan.shape.HostsAvailable;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Finding;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The roles of a cluster's hosts, with the advice for exactly these hosts.
  *
  * @param advice the advice, which has a design
- * @param before the running cluster's shape, or null unless the layout changes it
+ * @param before the running cluster's roles, or null unless the layout changes it
  * @param unused the number of hosts at the end of the request's list that get no role
  * @param notices differences from the rules' advice, with reasons
  */
-public record Layout(Advice advice, Shape shape, @Nullable Shape before, int unused, List<Finding> notices) {
+public record Layout(Advice advice, Shape shape, @Nullable Nodes before, int unused, List<Finding> notices) {
 
 	public Layout {
 		notices = List.copyOf(notices);
 	}
 
-	/** The preset that the advice names, or empty if the advice is blocked. */
-	static Optional<Layout> preset(Advice advice) {
-		return (advice.design() != null) ? Optional.of(new Layout(advice, Shape.of(advice), null, 0, List.of()))
-				: Optional.empty();
+	static Layout of(Advice advice, Nodes nodes) {
+		return new Layout(advice, Shape.of(advice).with(nodes), null, 0, List.of());
 	}
 
-	/** The answer about hosts that describes this layout. */
-	public Map<String, String> facts() {
-		return Map.of(HostsAvailable.CHOICE.id(), HostsAvailable.holding(this.shape.nodes().databases()).id());
+	/** The answer about hosts that describes these roles. */
+	public static Map<String, String> facts(Nodes nodes) {
+		return Map.of(HostsAvailable.CHOICE.id(), HostsAvailable.holding(nodes.databases()).id());
+	}
+
+	public Nodes nodes() {
+		return this.shape.nodes();
 	}
 
 	/** A notice that suggests a change comes first. */

@@ -1,11 +1,19 @@
 package dev.pghaadvisor.advice.layout;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.advice.intent.DesignWish;
 import dev.pghaadvisor.advice.intent.TypedHost;
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.Words;
@@ -35,6 +43,46 @@ public final class LayoutNotices {
 
 	static Finding of(String id, Message message, Message change, Message because) {
 		return Finding.notice(id, Finding.Kind.LAYOUT, Harm.MODERATE, new Words(message, change, because));
+	}
+
+	/** Says how the advice differs from the rules' design, or from the user's choice. */
+	public static Optional<Finding> ofDesign(DesignWish wish, Advice ruled) {
+		Design design = Objects.requireNonNull(ruled.design());
+		Message files = Message.of("chosen." + design.id());
+		if (ruled.given().isEmpty()) {
+			return wish.design()
+				.filter((chosen) -> chosen != design && !wish.kept())
+				.map((chosen) -> of("design-is-impossible", files, Message.NONE, Message.of("chosen.impossible")));
+		}
+		Message advised = Message.of("chosen.instead-of-" + design.other().id());
+		return Optional
+			.of(wish.kept() ? of(DESIGN_KEPT, files, advised.then(Message.of("kept.design.change")), wish.because())
+					: of("design-was-chosen", files, advised, wish.because()));
+	}
+
+	/** Says that a running cluster differs from what a new one would get. */
+	public static Finding ofRunning(Built built, Optional<Shape> advised) {
+		Message change = advised
+			.map((shape) -> Message.of("layout.running.advised", size(shape.nodes()))
+				.then((shape.design() == Design.FULL && built.nodes().design() == Design.SIMPLE
+						&& built.entry() == ClientAccess.KEEPALIVED && shape.platform().installed())
+								? Message.of("kept.running.change") : Message.NONE))
+			.orElseGet(() -> Message.of("layout.running.blocked"));
+		return of(RUNNING, Message.of("layout.running", size(built.nodes())), change,
+				Message.of("layout.running.because"));
+	}
+
+	/** Says which roles the number of hosts led to. */
+	public static Finding ofCount(Nodes size, Nodes advised, List<TypedHost> hosts) {
+		List<TypedHost> unused = hosts.subList(size.hosts(), hosts.size());
+		Message placed = runsOn(Role.POSTGRESQL, hosts.subList(0, size.databases()))
+			.then(unused.isEmpty() ? Message.NONE : Message.of("layout.unused", names(unused)));
+		Message change = size.equals(advised) ? Message.NONE
+				: Message.of("layout.advised", size(advised))
+					.then(advised.single() ? Message.of("layout.counted.enter-one")
+							: Message.of("layout.counted.enter", advised.hosts()));
+		return of("hosts-decide-the-size", withHosts(Message.of("layout.counted", hosts.size(), size(size)), placed),
+				change, Message.of("layout.counted.because"));
 	}
 
 	/** Names a requirement that the usual settings would have missed. */

@@ -1,96 +1,88 @@
 package dev.pghaadvisor.advice.layout;
 
-import java.util.Iterator;
-import java.util.Optional;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.intent.AskedLayout;
 import dev.pghaadvisor.plan.inventory.Built;
-import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.HostsAvailable;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Failover;
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.text.Message;
+import dev.pghaadvisor.text.Messages;
 
-/**
- * How a request becomes a layout:
- * <ol>
- * <li>The rules choose the design, unless the request has a wish ({@link ChosenDesign}).
- * <li>A {@link Search} takes the first of the {@link Candidates} that meet the most
- * requirements.
- * <li>A running cluster keeps its layout instead ({@link RunningLayout}). For a new one,
- * the number of hosts selects a preset ({@link CountedLayout}).
- * <li>Stated roles or an existing etcd change that layout ({@link StatedLayout}).
- * </ol>
- */
+/** Turns roles into a {@link Layout}, with the rules' advice for exactly those hosts. */
 public final class Layouts {
 
 	private final RuleBook book;
 
 	private final AskedLayout asked;
 
-	private final Search search;
+	/** A search asks about the same answers for each of its sizes. */
+	private final Map<List<Object>, Advice> advised = new HashMap<>();
 
-	public Layouts(RuleBook book, AskedLayout asked, Search search) {
+	public Layouts(RuleBook book, AskedLayout asked) {
 		this.book = book;
 		this.asked = asked;
-		this.search = search;
 	}
 
-	/**
-	 * Returns empty if no design fits the answers, and no cluster is running.
-	 * @throws InvalidInventoryException if the roles are unsafe, or out of a running
-	 * cluster's reach
-	 */
-	public Optional<Layout> choose(Answers answers) {
-		return of(answers).flatMap((layout) -> {
-			// Suggestions such as strict mode depend on the real hosts.
-			Answers informed = layout.advice().given().isPresent() ? answers.knowing(layout.facts()) : answers;
-			return informed.options().equals(answers.options()) ? Optional.of(layout) : of(informed);
-		});
+	/** The rules' advice, in the design that the request wishes for. */
+	public Advice ruled(Answers answers) {
+		return this.advised.computeIfAbsent(List.of(answers), (key) -> this.asked.wish().advise(this.book, answers));
 	}
 
-	private Optional<Layout> of(Answers answers) {
-		ChosenDesign chosen = new ChosenDesign(this.book, this.asked.wish());
-		Advice ruled = (this.asked.running() != null) ? this.book.advise(answers) : chosen.advise(answers);
-		return onHosts(ruled, Layout.preset(ruled).map(this::sized))
-			.map((layout) -> (layout.advice().design() == ruled.design())
-					? chosen.notice(ruled).map(layout::noting).orElse(layout) : despiteWish(ruled, layout));
+	/** The roles that a new cluster can get, or none if no design fits. */
+	public Stream<Nodes> sizes(Answers answers) {
+		Advice ruled = ruled(answers);
+		return (ruled.design() != null) ? Candidates.of(this.book, ruled, this.asked) : Stream.empty();
 	}
 
-	private Layout sized(Layout ruled) {
-		Iterator<Layout> candidates = Candidates.of(this.book, ruled, this.asked).iterator();
-		Layout best = this.search.best(candidates.next(), candidates);
-		int hosts = this.asked.hosts().size();
-		if (best == ruled || hosts == 0 || hosts == best.shape().nodes().hosts()) {
-			return best;
+	/** The layout for one of the {@link #sizes}. */
+	public Layout chosen(Answers answers, Nodes nodes) {
+		Advice ruled = ruled(answers);
+		if (this.asked.running() == null && this.asked.hosts().size() < HostsAvailable.THREE.most()
+				&& answers.is("hosts", "two") && answers.is("etcd", "existing") && !nodes.single()) {
+			// Two hosts and the answer that an etcd exists need no endpoints.
+			return given(answers, new Built(new Nodes(OwnLayout.withoutEtcd(nodes, 0)), entry(ruled, nodes)),
+					Message.of("layout.etcd.because"));
 		}
-		// Hosts that don't match the best size keep the entry point that the rules give
-		// them.
-		boolean otherEntry = best.shape().entry() != ruled.shape().entry();
-		// Hosts for the rules' size keep it, even if a smaller one would leave room for a
-		// standby.
-		boolean filled = ruled.advice().answers().is("sites", "two", "distant")
-				&& hosts == ruled.shape().nodes().hosts();
-		return (otherEntry || filled) ? ruled : best;
-	}
-
-	private Optional<Layout> onHosts(Advice ruled, Optional<Layout> advised) {
-		Built running = this.asked.running();
-		Optional<Layout> usual = (running != null) ? Optional.of(RunningLayout.of(this.book, ruled, advised, running))
-				: advised.map((preset) -> CountedLayout.of(this.book, preset, this.asked.hosts()));
-		return usual.map((layout) -> StatedLayout.of(this.book, ruled, advised.orElse(layout).shape().nodes(), layout,
-				this.asked));
-	}
-
-	/**
-	 * If the hosts overrule a kept design, their notice compares them with the rules' own
-	 * advice.
-	 */
-	private Layout despiteWish(Advice ruled, Layout layout) {
-		if (!this.asked.wish().kept() || ruled.given().isEmpty()) {
-			return layout;
+		if (nodes.equals(ruled.settings().value(Footprint.CHOICE).nodes())) {
+			return Layout.of(ruled, nodes);
 		}
-		Advice own = this.book.advise(ruled.answers());
-		return onHosts(own, Layout.preset(own)).filter((today) -> today.shape().equals(layout.shape())).orElse(layout);
+		Advice asIf = ruled.given().isEmpty() ? ruled : this.advised.computeIfAbsent(List.of(answers, nodes.design()),
+				(key) -> this.book.asIf(answers, nodes.design(), Failover.AUTOMATIC));
+		Advice advice = GivenAdvice.ofCluster(asIf, new Built(nodes, entry(ruled, nodes)),
+				ruled.given().orElse(Messages.text("size.smallest")));
+		return Layout.of(ruled.given().isPresent() ? advice : advice.chosenBy(Candidates.RULE), nodes);
+	}
+
+	/** A layout that the request dictates. Suggestions such as strict mode follow it. */
+	public Layout given(Answers answers, Built built, Message because) {
+		return Layout.of(
+				GivenAdvice.of(this.book, answers.knowing(Layout.facts(built.nodes())), built, because.english()),
+				built.nodes());
+	}
+
+	/** Gives other roles the usual entry point, unless only one of them is one server. */
+	public Built with(Answers answers, Nodes nodes, ClientAccess usual) {
+		if (nodes.single()) {
+			return new Built(nodes, ClientAccess.DIRECT);
+		}
+		return new Built(nodes, (usual != ClientAccess.DIRECT) ? usual
+				: this.book.settings(answers, nodes.design()).value(ClientAccess.CHOICE));
+	}
+
+	/** The entry point that a new cluster gets with these roles. */
+	public static ClientAccess entry(Advice ruled, Nodes nodes) {
+		return Candidates.lacksSubnet(nodes, ruled) ? ClientAccess.MULTI_HOST
+				: ruled.settings().value(ClientAccess.CHOICE);
 	}
 
 }

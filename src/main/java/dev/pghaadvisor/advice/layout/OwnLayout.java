@@ -32,7 +32,8 @@ public final class OwnLayout {
 	 * without roles
 	 * @throws InvalidInventoryException with the reason for a refusal
 	 */
-	static Optional<Nodes> of(AskedLayout asked, Nodes usual, boolean existingEtcd) {
+	public static Optional<Nodes> of(AskedLayout asked, Nodes usual) {
+		boolean existingEtcd = asked.existingEtcd();
 		boolean running = asked.running() != null;
 		int hosts = asked.hosts().size();
 		// Without roles, an added host is only unambiguous if all others are alike.
@@ -64,6 +65,9 @@ public final class OwnLayout {
 		nodes.unsafe().ifPresent((error) -> {
 			throw new InvalidInventoryException(List.of(error));
 		});
+		if (asked.running() != null) {
+			checkChange(asked.running(), nodes, asked.saysFull());
+		}
 		return Optional.of(nodes);
 	}
 
@@ -82,7 +86,7 @@ public final class OwnLayout {
 	}
 
 	/** Refuses a change that reshape.yml can't make. */
-	static void checkChange(Built built, Nodes wanted, boolean saysFull) {
+	private static void checkChange(Built built, Nodes wanted, boolean saysFull) {
 		if (wanted.single() != built.nodes().single()) {
 			throw refusal("hosts",
 					"reshape.yml can't turn one server into a cluster, or a cluster into one server. Plan a new cluster, and move the data with import.yml",

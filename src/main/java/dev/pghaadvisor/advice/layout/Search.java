@@ -1,10 +1,10 @@
 package dev.pghaadvisor.advice.layout;
 
-import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.Inventory;
@@ -15,22 +15,18 @@ import dev.pghaadvisor.rules.Advice;
 /** Judges one request's candidates on example hosts, each at most once. */
 public final class Search {
 
-	private static final Comparator<Trial> FEWEST_UNMET = Comparator.comparing((Trial trial) -> trial.missed().size())
-		.thenComparing((trial) -> trial.nodes().single())
-		.thenComparing((trial) -> trial.unmet().size());
-
 	private final Map<Advice, Optional<Trial>> judged = new IdentityHashMap<>();
 
 	/**
 	 * The first of the candidates that meet the most. Stops once no later one could meet
 	 * more.
 	 */
-	public Layout best(Layout first, Iterator<Layout> others) {
+	public Layout best(Layout first, Iterator<Supplier<Layout>> others) {
 		Layout best = first;
 		while (trial(best).filter(Trial::mightImprove).isPresent() && others.hasNext()) {
 			Trial known = trial(best).orElseThrow();
-			Layout other = others.next();
-			if (trial(other).filter((trial) -> FEWEST_UNMET.compare(trial, known) < 0 && trial.isSound()).isPresent()) {
+			Layout other = others.next().get();
+			if (trial(other).filter((trial) -> Standing.isPreferred(trial, known) && trial.isSound()).isPresent()) {
 				best = other;
 			}
 		}

@@ -6,67 +6,42 @@ import java.util.stream.IntStream;
 
 import dev.pghaadvisor.advice.intent.AskedLayout;
 import dev.pghaadvisor.advice.intent.TypedHost;
-import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.HostFailures;
-import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Nodes;
-import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
-import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.Words;
 import dev.pghaadvisor.text.Message;
 
-/**
- * Stated roles or an existing etcd change the layout that the hosts would get or have.
- */
-final class StatedLayout {
+/** The notices about a layout that stated roles or an existing etcd led to. */
+public final class StatedLayout {
 
 	private StatedLayout() {
 	}
 
+	public static Message because(AskedLayout asked) {
+		return Message
+			.of((asked.existingEtcd() && !asked.statesRoles()) ? "layout.etcd.because" : "layout.roles.because");
+	}
+
 	/**
 	 * @param today the rules' advice, which can be blocked if a cluster is running
-	 * @param usual the layout without the roles
 	 */
-	static Layout of(RuleBook book, Advice today, Nodes advised, Layout usual, AskedLayout asked) {
-		Built running = asked.running();
-		Shape shape = usual.shape();
-		boolean existingEtcd = asked.existingEtcd() || assumesEtcd(today.answers(), asked);
-		Nodes nodes = OwnLayout.of(asked, shape.nodes(), existingEtcd).orElse(shape.nodes());
-		if (running != null) {
-			OwnLayout.checkChange(running, nodes, asked.saysFull());
-		}
-		if (nodes.equals(shape.nodes())) {
-			return usual;
-		}
-		Message because = Message
-			.of((existingEtcd && !asked.statesRoles()) ? "layout.etcd.because" : "layout.roles.because");
-		Advice advice = GivenAdvice.of(book, today.answers(),
-				new Built(nodes, GivenAdvice.entry(book, today.answers(), nodes, shape.entry())), because.english());
+	public static List<Finding> notices(Advice today, Nodes advised, Nodes nodes, AskedLayout asked) {
 		List<Finding> notices = new ArrayList<>();
-		if (running != null) {
+		if (asked.running() != null) {
 			notices.add(LayoutNotices.of(LayoutNotices.RESHAPED, files(nodes, asked.hosts()),
 					Message.of("layout.reshape.change"), Message.of("layout.reshape.because")));
 		}
 		else if (!asked.hosts().isEmpty()) {
 			notices.add(LayoutNotices.of("roles-decide-the-layout", files(nodes, asked.hosts()),
-					existingEtcd ? Message.NONE : instead(advised, nodes), because));
+					asked.existingEtcd() ? Message.NONE : instead(advised, nodes), because(asked)));
 		}
 		notices.addAll(shortfalls(today, nodes));
-		return new Layout(advice, Shape.of(advice).with(nodes), (running != null) ? shape : null, 0, notices);
-	}
-
-	/**
-	 * Two hosts and the answer that an etcd exists need no endpoints to get their layout.
-	 */
-	private static boolean assumesEtcd(Answers answers, AskedLayout asked) {
-		return asked.running() == null && !asked.statesRoles() && asked.hosts().size() < CountedLayout.FEWEST
-				&& answers.get(HostsAvailable.CHOICE) == HostsAvailable.TWO && answers.is("etcd", "existing");
+		return notices;
 	}
 
 	private static Message instead(Nodes advised, Nodes nodes) {

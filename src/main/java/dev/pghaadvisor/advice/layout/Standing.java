@@ -1,5 +1,6 @@
-package dev.pghaadvisor.advice;
+package dev.pghaadvisor.advice.layout;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -10,10 +11,11 @@ import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleBook;
 
 /**
- * Orders clusters from best to worst. A remedy must improve on it, so remedies can't lead
- * in a circle.
+ * Orders clusters from best to worst. The search counts misses, and remedies weigh them.
+ * By weight, the search would choose strict mode for zero loss on two hosts, where any
+ * failure stops writes.
  */
-final class Standing {
+public final class Standing {
 
 	/** A requirement is only given up for an earlier one. The others come last. */
 	private static final List<String> FIRST = List.of("sites", "rpo", "host-failures", "rto");
@@ -21,7 +23,17 @@ final class Standing {
 	private Standing() {
 	}
 
-	static int[] ofVerdicts(Map<String, Status> verdicts) {
+	/** Returns whether the search takes a later candidate instead of its best so far. */
+	public static boolean isPreferred(Trial later, Trial best) {
+		return Arrays.compare(counts(later), counts(best)) < 0;
+	}
+
+	private static int[] counts(Trial trial) {
+		return new int[] { trial.missed().size(), trial.nodes().single() ? 1 : 0, trial.unmet().size() };
+	}
+
+	/** A remedy must lower these counts, so remedies can't lead in a circle. */
+	public static int[] ofVerdicts(Map<String, Status> verdicts) {
 		int[] unmet = new int[FIRST.size() + 2];
 		verdicts.forEach((question, status) -> {
 			int missed = FIRST.contains(question) ? FIRST.indexOf(question) : FIRST.size();
@@ -33,7 +45,7 @@ final class Standing {
 	/**
 	 * Decides between equal verdicts. Lost commits count before the other serious risks.
 	 */
-	static int[] ofRisks(RuleBook book, List<Finding> risks) {
+	public static int[] ofRisks(RuleBook book, List<Finding> risks) {
 		int[] counts = new int[2 * Harm.values().length];
 		for (Finding risk : risks) {
 			Harm harm = risk.effect().harm();

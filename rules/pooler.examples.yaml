@@ -10,8 +10,11 @@
 - rule: pooling-by-hand
   fires: { routing: pooling }
   does-not-fire: { routing: none }
-- rule: many-connections-by-hand
+- rule: many-connections-need-a-pool
   fires: { connections: over-500 }
+  does-not-fire: { connections: over-500, routing: pooling }
+- rule: many-connections-by-hand
+  fires: { connections: over-500, routing: advanced }
   does-not-fire: { connections: over-500, routing: pooling }
 - rule: pdo-loses-pooled-writes
   fires: { pooler: transaction }

@@ -46,8 +46,13 @@ rules:
     then: { suggest: { message: "You need pooling, but haven't chosen a pooler.", change: "These files limit PostgreSQL to 200 connections. Choose a PgBouncer mode, unless you run your own pooler.", fix: { pooler: session } } }
     because: Every connection becomes a PostgreSQL process, and max_connections is sized for use with a pooler.
     sources: [pgbouncer]
+  - id: many-connections-need-a-pool
+    when: { connections: [over-500], routing: [none], pooler: [none, session] }
+    then: { suggest: { message: "Add PgBouncer before you buy RAM for over 500 connections.", change: "In transaction mode, your clients share 200 PostgreSQL connections.", fix: { routing: pooling, pooler: transaction } } }
+    because: Each connection is a process with its own memory. With hundreds of connections, that overhead costs more than the queries.
+    sources: [judgement]
   - id: many-connections-by-hand
-    when: { connections: [over-500], routing: [none, advanced], pooler: [none, session] }
+    when: { connections: [over-500], routing: [advanced], pooler: [none, session] }
     then: { suggest: { message: "PostgreSQL slows down above 500 connections.", change: "Choose PgBouncer in transaction mode.", fix: { pooler: transaction } } }
     because: Each connection is a process with its own memory. With hundreds of connections, that overhead costs more than the queries.
     sources: [postgresql-connections, pgbouncer]

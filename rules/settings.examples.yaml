@@ -12,27 +12,6 @@
 - rule: full-on-three-hosts
   fires: { routing: advanced, hosts: five }
   does-not-fire: { criticality: internal, hosts: five }
-- rule: routers-of-a-revenue-get-hosts
-  fires: { criticality: revenue, hosts: five }
-  does-not-fire: { criticality: revenue, hosts: three }
-- rule: routers-of-many-connections-get-hosts
-  fires: { routing: advanced, connections: over-500 }
-  does-not-fire: { criticality: internal, routing: advanced, connections: 100-500 }
-- rule: a-strict-sla-gets-etcd-hosts
-  fires: { availability: "99.99" }
-  does-not-fire: { criticality: internal, availability: "99.99", hosts: five }
-- rule: a-strict-sla-on-five-hosts
-  fires: { availability: "99.99", hosts: five }
-  does-not-fire: { criticality: internal, availability: "99.99" }
-- rule: heavy-writes-get-etcd-hosts
-  fires: { write-load: heavy, read-scaling: now }
-  does-not-fire: { criticality: internal, write-load: heavy, routing: advanced, hosts: five }
-- rule: slow-storage-gets-etcd-hosts
-  fires: { routing: advanced, storage: san }
-  does-not-fire: { criticality: internal, routing: advanced, storage: ssd }
-- rule: two-losses-on-eight-hosts
-  fires: { hosts: eight-or-more, host-failures: two, read-scaling: now }
-  does-not-fire: { criticality: internal, host-failures: two, hosts: five }
 - rule: clouds-have-a-balancer
   fires: { network: gcp }
   does-not-fire: { network: routed }
@@ -120,18 +99,6 @@
 - rule: pooled-connections
   fires: { connections: over-500, routing: pooling }
   does-not-fire: { connections: under-100, routing: pooling }
-- rule: a-strict-sla-parts-quorum-and-data
-  fires: { availability: "99.99", drivers: multi-host }
-  does-not-fire: { availability: "99.99", drivers: multi-host, hosts: five }
-- rule: heavy-writes-part-quorum-and-data
-  fires: { criticality: internal, write-load: heavy }
-  does-not-fire: { write-load: heavy, hosts: three }
-- rule: slow-storage-parts-quorum-and-data
-  fires: { criticality: internal, storage: hdd }
-  does-not-fire: { storage: ssd }
-- rule: two-losses-part-quorum-and-data
-  fires: { criticality: internal, host-failures: two }
-  does-not-fire: { host-failures: two, read-scaling: now }
 - rule: nvme-reads-ahead-more
   fires: { storage: nvme }
   does-not-fire: { storage: ssd }
@@ -189,6 +156,18 @@
 - rule: simple-with-a-host-for-reports
   fires: { criticality: internal, reporting: replica, rpo: zero, without-standby: stop, hosts: five, network: same-l2 }
   does-not-fire: { reporting: replica, rpo: zero, without-standby: stop, hosts: three, network: same-l2 }
+- rule: incidents-keep-haproxy-apart
+  fires: { failover-errors: not-tolerated }
+  does-not-fire: { failover-errors: not-tolerated, hosts: three }
+- rule: large-critical-systems-get-eight-hosts
+  fires: { criticality: mission-critical, workload: large }
+  does-not-fire: { criticality: mission-critical }
+- rule: separate-layers-were-asked-for
+  fires: { layers: separate }
+  does-not-fire: { layers: separate, hosts: five }
+- rule: separate-etcd-was-asked-for
+  fires: { layers: separate, criticality: internal }
+  does-not-fire: { criticality: internal }
 - rule: full-with-a-host-for-reports
   fires: { reporting: replica, rpo: zero, without-standby: stop, hosts: five, network: same-l2, routing: advanced }
   does-not-fire: { criticality: internal, reporting: replica, rpo: zero, without-standby: stop, hosts: three, network: same-l2, routing: advanced }

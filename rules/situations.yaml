@@ -85,7 +85,7 @@
   told: We have four virtual machines and have promised 99.95% uptime.
   answers: { availability: "99.95", hosts: three, failure-domains: shared }
   expected: { footprint: full-3, entry: keepalived }
-  says: [shared-hardware-is-one-failure, availability-not-met, full-3-shares-its-fate]
+  says: [shared-hardware-is-one-failure, availability-not-met]
   because: An SLA like this calls for HAProxy. Shared hardware is the bigger risk, because no cluster on shared hardware can meet this SLA.
   # Judged: We changed the expected result. We first expected the simple design, but an SLA matters just as
   # much on shared hardware.
@@ -99,7 +99,7 @@
   title: An accounting system that can't retry transactions
   told: Every aborted transaction is an incident for us.
   answers: { failover-errors: not-tolerated, rpo: zero }
-  expected: { footprint: full-3, entry: keepalived }
+  expected: { footprint: full-5, entry: keepalived }
   says: [clients-have-to-retry, synchronous-commits-wait]
   because: HAProxy closes sessions to a failed leader within seconds. But the report must first point out that no design preserves open transactions during a failover.
 - id: live-dashboards
@@ -107,21 +107,21 @@
   told: We have three hosts. Dashboards read from replicas and can't be more than a few seconds behind.
   answers: { read-scaling: now, read-age: seconds, hosts: three, work: mixed }
   expected: { footprint: full-3, entry: keepalived }
-  says: [replica-reads-lag, replica-reads-can-end, full-3-shares-its-fate]
+  says: [replica-reads-lag, replica-reads-can-end]
   because: HAProxy has to route read-only connections and exclude lagging replicas. HAProxy can run on the same three hosts.
 - id: pooling
   title: Many small services that share connections
   told: A hundred services each have their own pool, and together they open too many connections.
   answers: { routing: pooling, pooler: transaction, connections: over-500 }
-  expected: { footprint: full-5, entry: keepalived }
+  expected: { footprint: full-3, entry: keepalived }
   says: [transactions-share-connections]
-  because: PgBouncer runs alongside PostgreSQL. With this many connections, HAProxy gets its own hosts.
+  because: PgBouncer runs alongside PostgreSQL, and HAProxy needs no hosts of its own.
 - id: erp-on-a-san
   title: An ERP system with 800 connections on a SAN
   told: We have three hosts whose disks are on one storage array. Our revenue depends on the system, and we've promised 99.95% uptime.
   answers: { criticality: revenue, availability: "99.95", connections: over-500, storage: san, hosts: three, failure-domains: shared }
   expected: { footprint: full-3, entry: keepalived }
-  says: [etcd-shares-slow-disks-of-the-full-design, many-connections-by-hand, shared-hardware-is-one-failure, availability-not-met]
+  says: [etcd-on-slow-disks, many-connections-need-a-pool, shared-hardware-is-one-failure, availability-not-met]
   because: The system generates revenue, so HAProxy is worth running. The biggest problems will be etcd's disk and the memory for 800 processes. Three hosts that share one storage array can't deliver 99.95% uptime.
 # --- workloads ---
 - id: warehouse-on-disks
@@ -142,9 +142,9 @@
   title: Telemetry with 20 MB of WAL per second
   told: Devices send data around the clock and resend anything that wasn't accepted. We can use as many hosts as it takes.
   answers: { criticality: business, workload: large, write-load: heavy, failover-errors: tolerated, rpo: minutes, storage: nvme }
-  expected: { footprint: full-8, entry: keepalived }
+  expected: { footprint: full-3, entry: keepalived }
   says: [rebuild-takes-hours, async-can-lose-commits]
-  because: etcd's writes would queue behind all that WAL, so etcd needs dedicated hosts.
+  because: etcd's writes would queue behind all that WAL, so etcd needs its own disk.
 - id: telemetry-on-three
   title: Telemetry on three hosts
   told: Our devices send data around the clock, but the plant only has room for three hosts.
@@ -157,51 +157,50 @@
   title: A revenue-generating service with read replicas
   told: We've promised 99.95% uptime, and the website needs read replicas from day one. We run Debian in our own racks.
   answers: { criticality: revenue, availability: "99.95", read-scaling: now, failure-domains: separate }
-  expected: { footprint: full-5, entry: keepalived }
+  expected: { footprint: full-3, entry: keepalived }
   says: [replica-reads-lag]
-  because: Losing a dedicated HAProxy host doesn't affect the database. Nothing calls for dedicated etcd hosts.
+  because: HAProxy provides the read port on the database hosts. Nothing calls for more hosts.
 - id: booking-on-three
   title: Bookings on three hosts
   told: Every minute of downtime costs us orders. We have three hosts, and someone maintains them during office hours.
   answers: { criticality: revenue, hosts: three }
   expected: { footprint: full-3, entry: keepalived }
-  says: [unknown-hardware-may-be-shared, full-3-shares-its-fate]
+  says: [unknown-hardware-may-be-shared]
   because: A booking system is a typical use case for HAProxy. Running HAProxy with Keepalived isn't overkill when downtime costs money. Two more small hosts would separate HAProxy from the database.
 - id: bookings-that-poll
   title: Bookings with clients that retry
   told: We have the same three hosts but no SLA, and clients retry after an error.
   answers: { criticality: revenue, availability: best-effort, failover-errors: tolerated, hosts: three }
   expected: { footprint: full-3, entry: keepalived }
-  says: [full-3-shares-its-fate]
   because: Downtime still means lost orders, so HAProxy is worth running.
 - id: bookings-on-two
   title: Bookings on two servers and a witness
   told: Every minute of downtime costs us orders. We have two servers and a small third machine.
   answers: { criticality: revenue, hosts: two-and-witness }
   expected: { footprint: full-2w, entry: keepalived }
-  says: [one-replica-only, full-2w-shares-its-fate]
+  says: [one-replica-only]
   because: The cost of an outage determines the design. The number of hosts only determines the cluster size.
 - id: control-room
   title: A control room on three hosts
   told: Everything stops without the database. We have three hosts, a 99.99% SLA and DBAs on call.
   answers: { criticality: mission-critical, availability: "99.99", rto: 30s, rpo: zero, hosts: three, team: dba-on-call }
   expected: { footprint: full-3, entry: keepalived }
-  says: [synchronous-commits-wait, full-3-shares-its-fate]
+  says: [synchronous-commits-wait]
   because: The system is mission-critical and has a strict SLA. Both requirements are reasons to run HAProxy with Keepalived.
 - id: shop
   title: An online shop with a database team
   told: We've promised 99.99% uptime, can't lose an order and must be back online within 30 seconds. Our website reads from replicas.
   answers: { criticality: revenue, availability: "99.99", rto: 30s, rpo: zero, read-scaling: now, team: dba-on-call }
-  expected: { footprint: full-8, entry: keepalived }
+  expected: { footprint: full-3, entry: keepalived }
   says: [synchronous-commits-wait, replica-reads-lag]
-  because: With only 53 minutes of downtime allowed per year, no single failure should take down PostgreSQL, etcd and HAProxy together.
+  because: More hosts would neither shorten a failover nor raise the availability.
 - id: shop-on-five
   title: The same online shop with five hosts
   told: We won't get more than five hosts.
   answers: { criticality: revenue, availability: "99.99", rto: 30s, rpo: zero, read-scaling: now, team: dba-on-call, hosts: five }
-  expected: { footprint: full-5, entry: keepalived }
+  expected: { footprint: full-3, entry: keepalived }
   says: [synchronous-commits-wait]
-  because: etcd moves to the database hosts. The report shows what three more hosts would add.
+  because: Five hosts are a limit, and three meet the same requirements.
 - id: shop-on-two
   title: A small online shop on two servers and a witness
   told: We have two servers and a small third machine, and our website reads from the replica.
@@ -220,41 +219,41 @@
   title: Four nines with no operations staff
   told: The contract promises 99.99% uptime. No one is on call, and no one knows PostgreSQL.
   answers: { availability: "99.99", team: none }
-  expected: { footprint: full-8, entry: keepalived }
+  expected: { footprint: full-3, entry: keepalived }
   says: [nobody-on-duty, availability-not-met]
-  because: No design can meet that SLA without people to operate the cluster. A smaller design wouldn't help.
+  because: No design can meet that SLA without people to operate the cluster. More hosts wouldn't help.
 - id: hospital
   title: Hospital records
   told: Our contract promises 99.99% uptime, a database team is on call around the clock, and we can't lose any committed data.
-  answers: { criticality: mission-critical, availability: "99.99", rto: 60s, rpo: zero, team: dba-on-call, failure-domains: separate }
+  answers: { workload: large, criticality: mission-critical, availability: "99.99", rto: 60s, rpo: zero, team: dba-on-call, failure-domains: separate }
   expected: { footprint: full-8, entry: keepalived }
   says: [synchronous-commits-wait, nothing-stops-a-hanging-leader]
-  because: With eight machines, a failed host affects only one layer.
+  because: The database is large and mission-critical. With eight machines, a failed host affects only one layer.
 - id: payments
   title: Payments that survive two failed hosts
   told: We can't lose a single payment, even if two database hosts fail at once.
   answers: { criticality: mission-critical, availability: "99.99", rto: 30s, rpo: zero, failover-errors: not-tolerated, host-failures: two, failure-domains: separate, storage: nvme, team: dba-on-call }
-  expected: { footprint: full-4w, entry: keepalived }
+  expected: { footprint: full-8, entry: keepalived }
   says: [two-synchronous-standbys-wait-for-the-slower, clients-have-to-retry]
-  because: After any two failures, a leader, a standby, HAProxy and an etcd majority are left.
+  because: After any two failures, a leader, an etcd majority and one of three HAProxy hosts are left.
 - id: two-losses-on-five
   title: Five hosts that must survive two failures
   told: We have five hosts and need to survive the failure of two database hosts.
   answers: { criticality: internal, host-failures: two, hosts: five }
-  expected: { footprint: simple-4w, entry: keepalived }
+  expected: { database-hosts: "3", database-host-losses: "2", entry: keepalived }
   because: A five-member etcd cluster keeps its quorum when two members fail.
 - id: five-nines
   title: Five nines
   told: The tender requires 99.999% uptime.
   answers: { criticality: mission-critical, availability: "99.999", rto: 30s, rpo: zero, team: dba-on-call, failure-domains: separate }
-  expected: { footprint: full-8, entry: keepalived }
+  expected: { footprint: full-3, entry: keepalived }
   says: [five-nines-are-not-one-cluster]
-  because: The report must clearly state that even the best available design isn't enough.
+  because: The report must clearly state that no number of hosts is enough.
 - id: four-nines-in-office-hours
   title: Four nines and office hours
   told: Sales promised 99.99% uptime, and our administrators go home at five o'clock.
   answers: { criticality: revenue, availability: "99.99" }
-  expected: { footprint: full-8, entry: keepalived }
+  expected: { footprint: full-3, entry: keepalived }
   says: [availability-not-met]
   because: The design is the right one for this SLA. But one unattended outage at night breaks the SLA, and the report must start with that warning.
 # --- clouds ---
@@ -296,17 +295,17 @@
 - id: four-nines-on-gcp
   title: Four nines behind Google's load balancer
   told: The system handles payments for all our branches. We can't lose a commit, and a database team is on call around the clock.
-  answers: { criticality: mission-critical, availability: "99.99", rpo: zero, network: gcp, team: dba-on-call, failure-domains: separate }
+  answers: { layers: separate, criticality: mission-critical, availability: "99.99", rpo: zero, network: gcp, team: dba-on-call, failure-domains: separate }
   expected: { footprint: simple-6, entry: cloud-lb }
   says: [synchronous-commits-wait, cloud-balancer-is-not-proven]
-  because: Google's load balancer replaces HAProxy, but it doesn't separate etcd from PostgreSQL. That separation requires three small etcd hosts.
+  because: Google's load balancer replaces HAProxy. The team wants separate layers, which takes three small etcd hosts.
 - id: two-losses-and-drivers
   title: Surviving two database host failures with multi-host drivers
   told: One host could fail while another is down for maintenance. All our drivers accept a list of hosts.
-  answers: { criticality: revenue, host-failures: two, drivers: multi-host, team: dba-on-call }
-  expected: { footprint: simple-6, entry: multi-host }
+  answers: { criticality: revenue, replication: strict, host-failures: two, drivers: multi-host, team: dba-on-call }
+  expected: { footprint: simple-4w, entry: multi-host }
   says: [unknown-hardware-may-be-shared]
-  because: Surviving two failures requires a third copy of the data and separate etcd hosts, but not HAProxy.
+  because: Surviving two failures in strict mode requires four database hosts and five etcd members, but not HAProxy.
 - id: azure-with-nobody
   title: Azure with no one on call
   told: We're three developers without an operations team. The database should just work.
@@ -358,7 +357,7 @@
   title: Zero data loss across two data centres
   told: We have two data centres and can't afford to lose a transaction if either site fails.
   answers: { criticality: mission-critical, availability: "99.99", rpo: zero, sites: two, team: dba-on-call }
-  expected: { footprint: full-8, entry: keepalived, standby: site }
+  expected: { footprint: full-3, entry: keepalived, standby: site }
   says: [zero-loss-ends-at-the-site, two-sites-need-a-witness]
   because: The second site follows asynchronously. The report must say that only a witness at a third site prevents a loss.
 - id: two-sites-with-a-loss
@@ -401,7 +400,7 @@
 - id: two-rooms-and-a-vote
   title: Two data centres and a small third site
   told: We can't lose a commit. The third site can run a small machine, but must not store our data.
-  answers: { criticality: mission-critical, rpo: zero, sites: two-and-witness, hosts: five, team: dba-on-call }
+  answers: { criticality: mission-critical, rpo: zero, without-standby: stop, sites: two-and-witness, hosts: five, team: dba-on-call }
   expected: { footprint: full-4w, entry: keepalived, placement: three-sites, synchronous-node-count: "2" }
   says: [witness-site-only-votes]
   because: With a 2+2+1 layout, the cluster survives the failure of either data centre. Two standbys confirm each commit, so one of them is at the other site.
@@ -423,7 +422,7 @@
   title: Distant sites and zero data loss
   told: Our second region is 80 ms away, and we can't lose a commit.
   answers: { criticality: revenue, sites: distant, rpo: zero }
-  expected: { footprint: full-5, entry: keepalived, placement: together }
+  expected: { footprint: full-3, entry: keepalived, placement: together }
   says: [distant-sites-get-a-standby-cluster, zero-loss-ends-at-the-region]
   because: No committed data is lost when a host fails. The report must say that this guarantee doesn't cover a regional outage.
 # --- existing infrastructure ---
@@ -479,7 +478,7 @@
 - id: ledger-on-two
   title: The same ledger on two servers and a witness
   told: We only have two servers for the data.
-  answers: { rpo: zero, without-standby: stop, hosts: two-and-witness }
+  answers: { rto: 60s, rpo: zero, without-standby: stop, hosts: two-and-witness }
   expected: { footprint: full-2w, entry: keepalived, synchronous-strict: "on" }
   says: [rto-not-met]
   because: Writes stop whenever either server is down, and the report must start with that warning.

@@ -56,16 +56,10 @@
   does-not-fire: { availability: "99.99" }
 - rule: etcd-on-slow-disks
   fires: { criticality: internal, hosts: three, storage: san }
-  does-not-fire: { storage: san }
+  does-not-fire: { storage: nvme }
 - rule: sites-share-their-layer-2
   fires: { sites: three }
   does-not-fire: { sites: two }
-- rule: etcd-shares-slow-disks-of-the-full-design
-  fires: { criticality: revenue, hosts: five, storage: san }
-  does-not-fire: { criticality: revenue, hosts: eight-or-more, storage: san }
-- rule: full-3-shares-its-fate
-  fires: { hosts: three, criticality: revenue }
-  does-not-fire: { hosts: five, criticality: revenue }
 - rule: replica-reads-lag
   fires: { read-scaling: now }
   does-not-fire: { read-scaling: none }
@@ -111,15 +105,9 @@
 - rule: etcd-beside-heavy-writes
   fires: { write-load: heavy, hosts: three, criticality: internal }
   does-not-fire: { hosts: three, criticality: internal }
-- rule: etcd-beside-heavy-writes-of-the-full-design
-  fires: { write-load: heavy, hosts: five, read-scaling: now }
-  does-not-fire: { criticality: internal, network: azure }
 - rule: planned-reads-have-no-way-yet
   fires: { read-scaling: planned, criticality: internal, network: azure }
   does-not-fire: { read-scaling: planned, criticality: internal, network: azure, drivers: multi-host }
-- rule: full-2w-shares-its-fate
-  fires: { hosts: two-and-witness, criticality: revenue }
-  does-not-fire: { criticality: internal, hosts: two-and-witness }
 - rule: reports-need-longer-failovers
   fires: { work: mixed, read-scaling: now, rto: 30s }
   does-not-fire: { work: mixed, read-scaling: now, rto: 60s }

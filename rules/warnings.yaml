@@ -12,7 +12,7 @@
   because: At Hetzner and similar providers, you can only move an IP address through the provider's API. The provider's load balancer can query Patroni's health check endpoints instead, but we haven't been able to test that setup.
   sources: [hetzner-balancer]
 - id: provider-has-no-balancer
-  when: { failover: [automatic], network: [other-cloud], load-balancer: [none], drivers: [single-host, unknown] }
+  when: { design: [simple, full], failover: [automatic], network: [other-cloud], load-balancer: [none], drivers: [single-host, unknown] }
   then: { suggest: { message: "These files need a load balancer from your provider.", change: "Order one, or list all hosts in your connection strings. If your servers share a private layer 2 network, answer “Own servers” to get a virtual IP.", fix: { drivers: multi-host } } }
   because: In a provider's routed network, Keepalived can't move an address between hosts.
   sources: [hetzner-balancer, keepalived]
@@ -48,17 +48,17 @@
   because: A standby at another site confirms each commit.
   sources: [patroni-replication, patroni-multi-dc]
 - id: managed-service-first
-  when: { network: [aws, azure, gcp], team: [none] }
+  when: { network: [aws, azure, gcp], team: [none], existing-data: [none, same, other] }
   then: { suggest: { message: "No one is on call, so consider your cloud's managed PostgreSQL first.", change: "Amazon RDS, Azure Database for PostgreSQL and Cloud SQL include failover, backups and updates. If you need superuser access, make someone responsible for this cluster." } }
   because: With a managed service, the provider's staff replace disks, install updates and restore backups, even at night. If no one repairs the first failure, a second failure can take the cluster down.
   sources: [aws-rds, azure-postgresql, gcp-cloud-sql, judgement]
 - id: managed-service-in-clouds
-  when: { network: [aws, azure, gcp], team: [generalist, dba-on-call] }
+  when: { network: [aws, azure, gcp], team: [generalist, dba-on-call], existing-data: [none, same, other] }
   then: { suggest: { message: "Your cloud also offers managed PostgreSQL.", change: "Amazon RDS, Azure Database for PostgreSQL and Cloud SQL can fail over between zones. Build your own cluster if you need superuser access, other extensions or your own update schedule." } }
   because: A managed service sets up and maintains the cluster for you. In return, you pay a fee and give up some control.
   sources: [aws-rds, azure-postgresql, gcp-cloud-sql, judgement]
 - id: managed-service-elsewhere
-  when: { network: [other-cloud, openstack] }
+  when: { network: [other-cloud, openstack], existing-data: [none, same, other] }
   then: { suggest: { message: "Check whether you can get managed PostgreSQL.", change: "Many smaller clouds offer it, directly or through a partner. A managed service includes failover, backups and updates." } }
   because: A managed service sets up and maintains the cluster for you. In return, you pay a fee and give up some control.
   sources: [judgement]
@@ -78,14 +78,9 @@
   because: Your etcd only votes.
   sources: [judgement]
 - id: etcd-beside-heavy-writes
-  when: { design: [simple], hosts: [two-and-witness, three, five], write-load: [heavy] }
-  then: { warn: { message: "etcd shares its disks with a write-heavy database.", change: "Give etcd its own disk on each host (mounted at /var/lib/etcd), or move etcd to three small hosts.", fix: { hosts: eight-or-more } } }
+  when: { failover: [automatic], write-load: [heavy] }
+  then: { set: { etcd-disk: own }, warn: { message: "etcd needs its own disk beside a write-heavy database.", change: "Before you install, mount the SSD from the order list at /var/lib/etcd." } }
   because: If etcd has to wait behind heavy WAL writes, a healthy leader can lose its lock.
-  sources: [etcd-hardware]
-- id: etcd-beside-heavy-writes-of-the-full-design
-  when: { design: [full], hosts: [two-and-witness, three, five], write-load: [heavy] }
-  then: { warn: { message: "etcd shares its disks with a write-heavy database.", change: "Give etcd its own disk on each host (mounted at /var/lib/etcd), or use eight hosts.", fix: { hosts: eight-or-more } } }
-  because: With fewer than eight hosts, etcd runs on the database hosts. If etcd has to wait behind heavy WAL writes, a healthy leader can lose its lock.
   sources: [etcd-hardware]
 - id: drivers-read-from-late-replicas
   when: { failover: [automatic], design: [simple], read-scaling: [planned, now], drivers: [multi-host] }
@@ -94,7 +89,7 @@
   sources: [libpq]
 - id: debian-12-needs-the-old-api
   when: { platform: [debian-12] }
-  then: { warn: { message: "On Debian 12, Patroni relies on etcd's outdated v2 API.", change: "Use Debian 13 if you can. Otherwise, never change etcd to etcd3 in Patroni's config, and keep etcd below version 3.6.", fix: { platform: debian-13 } } }
+  then: { warn: { message: "On Debian 12, Patroni relies on etcd's outdated v2 API.", change: "Never change etcd to etcd3 in Patroni's config, and keep etcd below version 3.6." } }
   because: With etcd's v3 API, Patroni 3.0.2 lost committed transactions when a stale leader took back the lock, even in synchronous mode. With the v2 API, Patroni lost no transactions in the same tests. Moving to Debian 13 requires a new cluster anyway. PostgreSQL goes from version 15 to 17, and etcd's v3 API can't read v2 keys.
   sources: [etcd3-recording, drills, patroni-releases]
 - id: traffic-control-by-hand
@@ -277,25 +272,10 @@
   because: Five minutes of downtime a year covers about ten failovers, with no time left for anything else. Fixing a single full disk takes more than five minutes.
   sources: [judgement]
 - id: etcd-on-slow-disks
-  when: { design: [simple], hosts: [two-and-witness, three, five], storage: [hdd, san] }
-  then: { warn: { message: "etcd shares slow storage with PostgreSQL.", change: "Give etcd its own disk, or move etcd to three small hosts.", fix: { hosts: eight-or-more } } }
+  when: { failover: [automatic], storage: [hdd, san] }
+  then: { set: { etcd-disk: own }, warn: { message: "etcd needs its own disk, because your storage is slow.", change: "Before you install, mount the SSD from the order list at /var/lib/etcd." } }
   because: If etcd has to wait for PostgreSQL's flushes, a healthy leader can lose its lock.
   sources: [etcd-hardware]
-- id: etcd-shares-slow-disks-of-the-full-design
-  when: { design: [full], hosts: [two-and-witness, three, five], storage: [hdd, san] }
-  then: { warn: { message: "etcd shares slow storage with PostgreSQL.", change: "Give etcd its own disk, or use eight hosts.", fix: { hosts: eight-or-more } } }
-  because: With fewer than eight hosts, etcd runs on the database hosts. If etcd has to wait for PostgreSQL's flushes, a healthy leader can lose its lock.
-  sources: [etcd-hardware]
-- id: full-3-shares-its-fate
-  when: { design: [full], hosts: [three], sites: [one, two, distant], network: [same-l2, aws, azure, gcp, other-cloud, openstack] }
-  then: { warn: { message: "With two more small hosts, HAProxy could run separately from the database.", change: "If you can add them, choose “Five” for the number of hosts.", harm: note, fix: { hosts: five } } }
-  because: On three hosts, HAProxy runs alongside PostgreSQL and etcd, so one failed host affects all three layers.
-  sources: [article, judgement]
-- id: full-2w-shares-its-fate
-  when: { design: [full], hosts: [two-and-witness] }
-  then: { warn: { message: HAProxy runs on the database hosts., change: "With five hosts, two are dedicated to HAProxy.", harm: note, fix: { hosts: five } } }
-  because: A failed database host takes an HAProxy instance and an etcd member with it.
-  sources: [judgement]
 - id: planned-reads-have-no-way-yet
   denies: read-scaling
   only-with-playbooks: true

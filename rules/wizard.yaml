@@ -89,12 +89,18 @@
 - { question: reporting, label: Reporting replica, when: { hosts: [three, five, eight-or-more] } }
 
 - { question: sites, place: first, label: Sites }
-- { question: second-site, place: follow-up, when: { sites: [two, distant], hosts: [two-and-witness, three, five, eight-or-more] }, label: Second site }
+- question: second-site
+  place: follow-up
+  when: { sites: [two, distant], hosts: [two-and-witness, three, five, eight-or-more] }
+  label: Second site
+  # One server keeps a copy, which is all that a second site needs.
+  derive: { from: sites, note: from your number of sites, options: {}, cases: [{ when: { sites: [two, distant], hosts: [eight-or-more] }, then: one }] }
 - question: failover-errors
   place: first
   derive: { from: criticality, on-request: true, note: from what an outage costs, options: { lab: tolerated, internal: tolerated } }
 - { question: host-failures, place: first, label: Simultaneous failures }
 - { question: failure-domains, label: Hardware }
+- { question: layers, label: Layers }
 - question: watchdog
   label: Watchdog
   derive:

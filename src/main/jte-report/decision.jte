@@ -25,6 +25,9 @@ ${text(view.decision().fewerHosts().line())}
 @for(var sentence : view.decision().sizing())
 - ${text(sentence.english())}
 @endfor
+@if(view.decision().layers() != null)
+- ${text(view.decision().layers().line())}
+@endif
 @for(var condition : view.decision().migration())
 - ${text(condition.english())}
 @endfor

@@ -13,9 +13,9 @@ ${view.summary()}
 
 ${(view.why() + " " + view.advised()).strip()}
 @endif
-@if(view.decision().fewerHosts() != null)
+@if(view.decision().layers() != null)
 
-${view.decision().fewerHosts().line()}
+${view.decision().layers().line()}
 @endif
 @for(var answer : view.answered("changed"))
 

@@ -24,6 +24,7 @@ answers:
   host-failures: one
   failure-domains: unknown
   watchdog: none
+  layers: separate
   sites: one
   second-site: by-need
   backups: none

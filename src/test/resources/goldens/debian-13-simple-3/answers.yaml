@@ -23,6 +23,7 @@ answers:
   host-failures: one
   failure-domains: unknown
   watchdog: none
+  layers: by-need
   sites: one
   second-site: by-need
   backups: none

@@ -140,7 +140,7 @@ public final class Advisor {
 	/** Counts the targets that a new cluster would miss, without planning it in full. */
 	public int missed(Map<String, String> answers, TypedAssumptions typed) {
 		return Planner.trial(this.ruleBook, Planner.read(this.ruleBook, Answers.of(questionnaire(), answers), Map.of()))
-			.map((trial) -> trial.assuming(typed).missed().size())
+			.map((trial) -> (int) trial.assuming(typed).missed().stream().filter(answers::containsKey).count())
 			.orElse(0);
 	}
 

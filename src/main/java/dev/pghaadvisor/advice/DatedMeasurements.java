@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import dev.pghaadvisor.advice.intent.Intent;
+import org.jspecify.annotations.Nullable;
+
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.ClusterFacts;
@@ -18,15 +19,12 @@ import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.forecast.evidence.Timers;
-import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Messages;
-import org.jspecify.annotations.Nullable;
 
 /** Lab measurements, and whether each one matches the current generated files. */
 final class DatedMeasurements {
@@ -56,10 +54,8 @@ final class DatedMeasurements {
 	 */
 	private static boolean isCurrent(Evidence evidence, RuleBook book) {
 		try {
-			Intent intent = Planner.read(book, Answers.of(book.questionnaire(), evidence.answers()),
-					Map.of(Built.DESIGN, evidence.shape().design().id()));
-			return Planner.of(book, intent)
-				.filter((planner) -> Components.fingerprint(planner.plan()).equals(evidence.bundleSha256()))
+			return Planner.ofRecording(book, evidence.answers(), evidence.shape().nodes())
+				.filter((plan) -> Components.fingerprint(plan).equals(evidence.bundleSha256()))
 				.isPresent();
 		}
 		catch (InvalidAnswersException | IllegalArgumentException | IllegalStateException ex) {

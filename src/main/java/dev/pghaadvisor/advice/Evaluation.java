@@ -1,9 +1,9 @@
 package dev.pghaadvisor.advice;
 
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Requirement;
@@ -12,7 +12,6 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster for one request, and how well it does. Nothing here searches for
@@ -38,9 +37,8 @@ public record Evaluation(Advice advice, @Nullable Assessment assessment, List<Fi
 	}
 
 	static Evaluation of(RuleBook book, Assessment cluster, List<Finding> notices) {
-		List<Requirement> requirements = Requirements.of(cluster);
 		return new Evaluation(cluster.plan().advice(), cluster, notices,
-				PlanWarnings.of(book, cluster, statuses(requirements)), requirements);
+				PlanWarnings.of(book, cluster, Requirements.statuses(cluster)), Requirements.of(cluster));
 	}
 
 	/** The cluster, or null if the advice is blocked. */
@@ -48,18 +46,9 @@ public record Evaluation(Advice advice, @Nullable Assessment assessment, List<Fi
 		return (this.assessment != null) ? this.assessment.plan() : null;
 	}
 
-	static Map<String, Requirement.Status> statuses(List<Requirement> requirements) {
-		return requirements.stream().collect(Collectors.toMap(Requirement::question, Requirement::status));
-	}
-
 	/** The notices, followed by the risks. */
 	public List<Finding> warnings() {
 		return Stream.concat(this.notices.stream(), this.risks.stream()).toList();
-	}
-
-	/** Counts the missed targets. */
-	public long missed() {
-		return this.requirements.stream().filter(Requirement::missed).count();
 	}
 
 	/** A summary to show beside a question. */

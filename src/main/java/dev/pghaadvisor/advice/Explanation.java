@@ -7,6 +7,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
+
+import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.forecast.Shortfalls;
@@ -19,9 +23,6 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.text.Message;
-import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The alternatives to an {@link Evaluation}. Each part considers other clusters, so it is
@@ -82,11 +83,12 @@ public final class Explanation {
 				other.shape().entry().balanced() ? others.get().value(Balancer.CHOICE).orElse(null) : null)));
 		this.sizeOptions = SingletonSupplier.of(() -> SizeOptions.of(cluster, others.get()));
 		Assessment whole = Objects.requireNonNull(full.assessment());
-		this.tradeOffs = new TradeOffs(book, full, whole, new Trials(book, whole, effort));
+		this.tradeOffs = new TradeOffs(book, full, new Trial(whole), new Trials(book, whole, effort));
 		this.remedies = new Remedies(this.tradeOffs);
 	}
 
-	private Explanation(Explanation whole) {
+	/** A copy that searches for no alternatives. */
+	Explanation(Explanation whole) {
 		this.book = whole.book;
 		this.counterfactuals = (whole.tradeOffs != null) ? List::of : whole.counterfactuals;
 		this.otherDesign = Optional::empty;
@@ -98,10 +100,6 @@ public final class Explanation {
 		this.ofFullBundle = whole.ofFullBundle;
 		this.requirements = whole.requirements;
 		this.smallZip = whole.smallZip;
-	}
-
-	Explanation withoutAlternatives() {
-		return new Explanation(this);
 	}
 
 	/** The smallest changes to the answers that would alter the advice. */
@@ -165,9 +163,9 @@ public final class Explanation {
 				: this.requirements.isEmpty() ? Optional.empty() : Optional.of(List.of());
 	}
 
-	/** A smaller cluster with the same verdicts. */
-	public Optional<Remedy> fewerHosts() {
-		return Optional.ofNullable(this.tradeOffs).flatMap(TradeOffs::smaller);
+	/** The same cluster with its own hosts for etcd and HAProxy. */
+	public Optional<Remedy> separateLayers() {
+		return Optional.ofNullable(this.tradeOffs).flatMap(TradeOffs::separateLayers);
 	}
 
 }

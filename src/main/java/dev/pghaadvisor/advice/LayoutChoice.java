@@ -14,22 +14,22 @@ import dev.pghaadvisor.advice.earlier.Upgrades;
 import dev.pghaadvisor.advice.intent.AskedLayout;
 import dev.pghaadvisor.advice.intent.DesignWish;
 import dev.pghaadvisor.advice.intent.Intent;
-import dev.pghaadvisor.advice.intent.TypedHost;
 import dev.pghaadvisor.advice.layout.Candidates;
 import dev.pghaadvisor.advice.layout.Layout;
 import dev.pghaadvisor.advice.layout.LayoutNotices;
 import dev.pghaadvisor.advice.layout.Layouts;
 import dev.pghaadvisor.advice.layout.OwnLayout;
 import dev.pghaadvisor.advice.layout.Search;
-import dev.pghaadvisor.advice.layout.StatedLayout;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Message;
@@ -75,7 +75,8 @@ final class LayoutChoice {
 	 */
 	Optional<Layout> layout() {
 		Built running = this.asked.running();
-		Optional<Layout> advised = advised();
+		Optional<Layout> advised = best((open) -> Candidates.of(this.book, this.layouts.ruled(open)),
+				this.layouts::chosen, true);
 		if (running == null) {
 			return advised.map(this::onHosts).map(this::withDesignNotice);
 		}
@@ -90,45 +91,49 @@ final class LayoutChoice {
 		return layout().flatMap(this.search::trial);
 	}
 
-	private Optional<Layout> advised() {
-		return best(this.layouts::sizes, this.layouts::chosen, true);
-	}
-
 	private Layout onHosts(Layout advised) {
-		List<TypedHost> hosts = this.asked.hosts();
 		Built usual = counted(advised);
-		Optional<Layout> stated = this.asked.statesRoles() && !this.asked.existingEtcd()
-				&& OwnLayout.of(this.asked, advised.nodes()).equals(Optional.of(advised.nodes())) ? Optional.of(advised)
-						: stated(usual, advised.nodes());
-		int unused = hosts.size() - usual.nodes().hosts();
-		if (stated.isPresent() || unused < 0 || unused == 0 && usual.nodes().equals(advised.nodes())
-				|| hosts.size() < HostsAvailable.THREE.most()) {
-			return stated.orElse(advised);
-		}
-		Layout layout = usual.nodes().equals(advised.nodes()) ? advised
-				: given(usual, Message.of("layout.counted.entered", hosts.size()));
-		return new Layout(layout.advice(), layout.shape(), null, unused, layout.notices())
-			.noting(LayoutNotices.ofCount(usual.nodes(), advised.nodes(), hosts));
+		boolean asAdvised = this.asked.statesRoles() && !this.asked.existingEtcd()
+				&& OwnLayout.of(this.asked, advised.nodes()).equals(Optional.of(advised.nodes()));
+		return asAdvised ? advised : stated(usual, advised.nodes()).orElseGet(() -> onCount(advised, usual));
 	}
 
-	/** The layout that the hosts get by their number. Fewer than three select nothing. */
-	private Built counted(Layout advised) {
+	/** The inventory refuses too few hosts later, and more than one server. */
+	private Layout onCount(Layout advised, Built usual) {
+		int hosts = this.asked.hosts().size();
+		int unused = hosts - usual.nodes().hosts();
+		boolean same = usual.nodes().equals(advised.nodes());
+		Layout layout = same ? advised : given(usual, Message.of("layout.counted.entered", hosts));
+		return (unused < 0 || unused == 0 && same || hosts < HostsAvailable.THREE.most()) ? layout
+				: new Layout(layout.advice(), layout.shape(), null, unused, layout.notices())
+					.noting(LayoutNotices.ofCount(usual.nodes(), advised.nodes(), this.asked));
+	}
+
+	/** The layout that the hosts get by their number. */
+	private Built counted(Layout layout) {
 		int hosts = this.asked.hosts().size();
 		Advice ruled = this.layouts.ruled(this.answers);
-		Nodes nodes = EarlierSizes.of(ruled, advised.nodes(), hosts).orElse(advised.nodes());
-		if (hosts == 0 || nodes.equals(advised.nodes()) && hosts >= nodes.hosts()) {
-			return Built.of(advised.shape());
+		Nodes advised = layout.nodes();
+		Design design = this.asked.saysFull() ? Design.FULL : advised.design();
+		if (hosts == 0 || this.asked.wantsAdvice() && this.asked.existingEtcd()
+				&& OwnLayout.withoutEtcd(advised, 0).size() == hosts && design == advised.design()) {
+			return Built.of(layout.shape());
 		}
-		return this.layouts.with(this.answers, nodes,
-				(hosts >= nodes.hosts()) ? Layouts.entry(ruled, nodes) : ruled.settings().value(ClientAccess.CHOICE));
+		Nodes nodes = (this.asked.wantsAdvice() ? Candidates.forHosts(ruled, design, advised, hosts)
+				: EarlierSizes.of(ruled, this.asked.wish().kept() ? Shape.of(ruled).nodes() : advised, hosts)
+					.or(() -> EarlierSizes.of(ruled, advised, advised.hosts())))
+			.orElse(advised);
+		boolean tooFew = hosts < nodes.hosts() && !this.asked.wantsAdvice();
+		return (nodes.equals(advised) && !tooFew) ? Built.of(layout.shape()) : this.layouts.with(this.answers, nodes,
+				tooFew ? ruled.settings().value(ClientAccess.CHOICE) : Layouts.entry(ruled, nodes));
 	}
 
 	/** Empty unless stated roles or an existing etcd change the usual layout. */
 	private Optional<Layout> stated(Built usual, Nodes advised) {
 		return OwnLayout.of(this.asked, usual.nodes()).filter((nodes) -> !nodes.equals(usual.nodes())).map((nodes) -> {
 			Layout layout = given(this.layouts.with(this.answers, nodes, usual.entry()),
-					StatedLayout.because(this.asked));
-			List<Finding> notices = StatedLayout.notices(this.layouts.ruled(this.answers), advised, nodes, this.asked);
+					LayoutNotices.whyStated(this.asked));
+			List<Finding> notices = LayoutNotices.ofRoles(this.layouts.ruled(this.answers), advised, nodes, this.asked);
 			notices.addAll(layout.notices());
 			return new Layout(layout.advice(), layout.shape(), (this.asked.running() != null) ? usual.nodes() : null, 0,
 					notices);
@@ -187,11 +192,8 @@ final class LayoutChoice {
 		Map<String, String> change = new HashMap<>(BackupPlace.change(this.intent, layout));
 		change.putAll(OpenAnswers.fitting(this.intent, layout));
 		change.putAll(Upgrades.suggestions(this.intent, layout.advice().answers()));
-		return change.isEmpty() ? layout : on.apply(adjusted(layout.advice().answers(), change), nodes);
-	}
-
-	private Answers adjusted(Answers open, Map<String, String> change) {
-		return this.adjusted.computeIfAbsent(List.of(open, change), (key) -> open.adjusted(change));
+		return change.isEmpty() ? layout : on.apply(this.adjusted.computeIfAbsent(List.of(open, change),
+				(key) -> layout.advice().answers().adjusted(change)), nodes);
 	}
 
 }

@@ -12,10 +12,7 @@ import dev.pghaadvisor.plan.inventory.WitnessBackups;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.questionnaire.Answers;
 
-/**
- * The settings that a new cluster can get where the user left them open, most preferred
- * first.
- */
+/** The settings that a new cluster can get where the user left them open. */
 final class OpenAnswers {
 
 	private static final String MODE = "replication";
@@ -32,6 +29,10 @@ final class OpenAnswers {
 		Answers answers = intent.answers();
 		boolean ordered = answers.is("backups", "host", "witness")
 				|| answers.is("backups", "s3") && answers.isOpen("backups");
+		if (intent.layout().wantsAdvice() && WitnessBackups.hasAddress(intent.fields()) && allowsWitness(intent)
+				&& !intent.layout().hosts().isEmpty()) {
+			return answers.adjusted(Map.of("hosts", "two-and-witness"));
+		}
 		return (ordered && canAddWitness(intent)) ? answers.adjusted(WITNESS) : answers;
 	}
 
@@ -62,7 +63,7 @@ final class OpenAnswers {
 			all.add(WITNESS);
 		}
 		boolean pair = answers.is("etcd", "existing") ? typed <= 2 : typed <= 1 && answers.is("sites", "two", "distant")
-				&& answers.is("hosts", "two-and-witness", "three");
+				&& answers.is("hosts", "two-and-witness", "three") && !intent.layout().saysFull();
 		if (free && pair && !usual.shape().single()) {
 			// A server in each site needs fewer hosts than a cluster and its standby, and
 			// an existing etcd doesn't fail with the leader.
@@ -83,14 +84,17 @@ final class OpenAnswers {
 
 	/** Hosts that were entered for a server and its standby stay that. */
 	private static boolean canAddWitness(Intent intent) {
+		return allowsWitness(intent) && Stream
+			.of(InventoryFields.BACKUP_HOST_ADDRESS, InventoryFields.S3_BUCKET, InventoryFields.STANDBY_HOSTS)
+			.noneMatch((field) -> intent.fields().containsKey(field.id()));
+	}
+
+	private static boolean allowsWitness(Intent intent) {
 		Answers answers = intent.answers();
 		int typed = intent.layout().hosts().size();
 		return intent.isOpen() && answers.is("hosts", "two") && answers.is("etcd", "none")
 				&& !answers.is("sites", "two", "distant") && answers.is("host-failures", "one")
-				&& (typed == 0 || typed == Footprint.SIMPLE_2W.hosts()) && answers.questionnaire().offers(WITNESS)
-				&& Stream
-					.of(InventoryFields.BACKUP_HOST_ADDRESS, InventoryFields.S3_BUCKET, InventoryFields.STANDBY_HOSTS)
-					.noneMatch((field) -> intent.fields().containsKey(field.id()));
+				&& (typed == 0 || typed == Footprint.SIMPLE_2W.hosts()) && answers.questionnaire().offers(WITNESS);
 	}
 
 }

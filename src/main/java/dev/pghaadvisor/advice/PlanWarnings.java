@@ -89,18 +89,7 @@ final class PlanWarnings {
 		Advice built = book.advise(Answers.of(book.questionnaire(), facts), plan.shape().design(),
 				plan.shape().nodes().failover(), Map.of(), "");
 		return Stream.concat(advice.warnings().stream().filter((one) -> one.effect() instanceof Effect.Block),
-				built.warnings()
-					.stream()
-					.filter((one) -> !(one.effect() instanceof Effect.Block))
-					.map(PlanWarnings::withoutHostLimit));
-	}
-
-	/** Another host limit wouldn't help, because the limit didn't decide this layout. */
-	private static Finding withoutHostLimit(Finding finding) {
-		return (finding.effect() instanceof Effect.Warn warn && warn.fix().containsKey(HostsAvailable.CHOICE.id()))
-				? new Finding(finding.rule(), new Effect.Warn(warn.message(), warn.change(), warn.harm(), Map.of()),
-						finding.answers(), finding.because(), finding.sources())
-				: finding;
+				built.warnings().stream().filter((one) -> !(one.effect() instanceof Effect.Block)));
 	}
 
 	private static HostsAvailable hosts(ClusterPlan plan) {
@@ -126,6 +115,7 @@ final class PlanWarnings {
 
 			case "el-files-have-no-backups" -> !shape.addOns().backedUp();
 			case "full-2w-shares-its-fate" -> shape.entryOnDatabaseHosts();
+			case "etcd-beside-heavy-writes", "etcd-on-slow-disks" -> shape.etcdOnDatabaseHosts();
 			// Its advice is a standby. The verdict on sites covers platforms without one.
 			case "one-server-is-at-one-site" -> OtherSite.isPossible(shape);
 			case "three-machines-can-hold-everything" ->

@@ -44,6 +44,18 @@ record Planner(Intent intent, Layout layout) {
 		return new LayoutChoice(book, intent).layout().map((layout) -> new Planner(intent, layout));
 	}
 
+	/**
+	 * Plans a recording's answers on its hosts, which today's advice might not choose.
+	 */
+	static Optional<ClusterPlan> ofRecording(RuleBook book, Map<String, String> answers, Nodes nodes) {
+		return of(book,
+				read(book, Answers.of(book.questionnaire(), answers), Map.of(Built.DESIGN, nodes.design().id())))
+			.flatMap((today) -> today.layout.nodes().equals(nodes) ? Optional.of(today)
+					: of(book, read(book, Answers.of(book.questionnaire(), today.layout.advice().answers().settled()),
+							new Built(nodes, today.layout.shape().entry()).toMap())))
+			.map(Planner::plan);
+	}
+
 	/** Judges the request's cluster without planning it. */
 	static Optional<Trial> trial(RuleBook book, Intent intent) {
 		return new LayoutChoice(book, intent).trial();
@@ -67,7 +79,7 @@ record Planner(Intent intent, Layout layout) {
 		List<Finding> notices = new ArrayList<>(this.layout.notices());
 		notices.addAll(this.intent.notices());
 		BackupPlace.notice(this.intent.answers(), plan.shape()).ifPresent(notices::add);
-		if (keeps(Intent.Kept.REPLICATION) && (isRecorded() || !plan.inventory().isExample())
+		if (keeps(Intent.Kept.REPLICATION) && (Built.isIn(this.intent.fields()) || !plan.inventory().isExample())
 				&& this.intent.answers()
 					.with(Map.of(Derive.KEY, Derive.ALL.id()))
 					.knowing(Layout.facts(this.layout.nodes()))
@@ -132,10 +144,6 @@ record Planner(Intent intent, Layout layout) {
 				&& answers.answer("second-site").source() != AnswerSource.GIVEN
 				&& plan.inventory().get(InventoryFields.STANDBY_HOSTS).isEmpty()
 				&& OtherSite.of(plan).filter((other) -> other.machines().size() != plan.allHosts().size()).isPresent();
-	}
-
-	private boolean isRecorded() {
-		return Built.isIn(this.intent.fields());
 	}
 
 	private boolean keeps(Intent.Kept what) {

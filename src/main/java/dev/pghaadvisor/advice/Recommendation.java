@@ -46,7 +46,7 @@ public record Recommendation(Evaluation evaluation, Explanation explanation) {
 	 * for that after each click.
 	 */
 	public Recommendation withoutAlternatives() {
-		return new Recommendation(this.evaluation, this.explanation.withoutAlternatives());
+		return new Recommendation(this.evaluation, new Explanation(this.explanation));
 	}
 
 	/** Assesses a variant of the cluster with the same typed assumptions. */
@@ -91,7 +91,7 @@ public record Recommendation(Evaluation evaluation, Explanation explanation) {
 
 	/** Counts the missed targets. */
 	public long missed() {
-		return this.evaluation.missed();
+		return requirements().stream().filter(Requirement::missed).count();
 	}
 
 	/** The answers that differ from the defaults, including "not sure". */

@@ -2,9 +2,11 @@ package dev.pghaadvisor.advice;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Assessment;
@@ -21,7 +23,6 @@ import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleFileException;
 import dev.pghaadvisor.rules.Settings;
-import org.jspecify.annotations.Nullable;
 
 /**
  * At startup, plans clusters from sample answers to catch conflicting settings before a
@@ -118,7 +119,8 @@ public final class Rehearsal {
 	/** Drops every answer that is not needed to reproduce the error. */
 	private Map<String, String> fewest(Map<String, String> answers, String wrong) {
 		Map<String, String> fewest = new LinkedHashMap<>(answers);
-		for (String question : List.copyOf(answers.keySet())) {
+		// Twice, because an answer can be needed only until a later one is dropped.
+		for (String question : Stream.concat(answers.keySet().stream(), answers.keySet().stream()).toList()) {
 			String answer = fewest.remove(question);
 			if (answer != null && !wrong(fewest).equals(wrong)) {
 				fewest.put(question, answer);

@@ -35,6 +35,9 @@ import dev.pghaadvisor.text.Message;
  */
 final class Remedies {
 
+	/** It shortens a failover, but can lose commits, so it is the last resort. */
+	private static final Map<String, String> FASTER_MODE = Map.of("replication", "sync");
+
 	private final RuleBook book;
 
 	private final ClusterPlan plan;
@@ -43,25 +46,20 @@ final class Remedies {
 
 	private final Map<Requirement, Optional<Remedy>> found = new ConcurrentHashMap<>();
 
-	private final List<String> missed;
-
 	private final TradeOffs tradeOffs;
 
 	Remedies(TradeOffs tradeOffs) {
 		this.book = tradeOffs.book();
 		this.plan = tradeOffs.plan();
 		this.answers = this.plan.advice().answers();
-		this.missed = tradeOffs.now()
-			.requirements()
-			.stream()
-			.filter(Requirement::missed)
-			.map(Requirement::question)
-			.toList();
 		this.tradeOffs = tradeOffs;
 	}
 
 	Optional<Remedy> of(Requirement requirement) {
-		return requirement.met() ? Optional.empty() : this.found.computeIfAbsent(requirement, this::find);
+		return requirement.met() ? Optional.empty()
+				: this.found.computeIfAbsent(requirement, this::find)
+					.map((remedy) -> (requirement.scored() || !remedy.words().key().equals("remedy.action")) ? remedy
+							: new Remedy(Message.of("remedy.avoid"), remedy.answers(), remedy.givesUp()));
 	}
 
 	private Optional<Remedy> find(Requirement requirement) {
@@ -76,7 +74,8 @@ final class Remedies {
 		}
 		layouts.add(Map.of());
 		Predicate<Trial> meets = (trial) -> trial.meets(question) && this.tradeOffs.compare(trial) < 0;
-		for (Predicate<Trial> good : List.of(meets.and((trial) -> this.missed.containsAll(trial.missed())), meets)) {
+		for (Predicate<Trial> good : List
+			.of(meets.and((trial) -> this.tradeOffs.current().missed().containsAll(trial.missed())), meets)) {
 			if (!own && this.plan.shape().design() == Design.SIMPLE && trial(Map.of(), Map.of()).filter(good).isEmpty()
 					&& trial(Map.of(), Map.of(Built.DESIGN, Design.FULL.id())).filter(good)
 						.filter((trial) -> trial.nodes().hosts() <= this.plan.hosts().size() && trial.isSound())
@@ -84,14 +83,21 @@ final class Remedies {
 				return Optional.of(new Remedy(Message.of("remedy.full-design"), Map.of(), List.of()));
 			}
 			for (Map<String, String> layout : layouts) {
-				Optional<Map<String, String>> change = smallest(levers(question), layout, good)
-					.or(() -> smallest(onSamePlatform(levers(question)), layout, good));
+				Optional<Map<String, String>> change = smallest(levers(question), layout, good);
 				if (change.isPresent()) {
 					return Optional.of(remedy(question, change.get(), trial(change.get(), layout).orElseThrow(), own));
 				}
 			}
 		}
-		return requirement.missed() ? Optional.of(lowered(question, own ? same : Map.of(), meets)) : Optional.empty();
+		Map<String, String> kept = own ? same : Map.of();
+		if (question.equals("rto") && this.plan.synchronous().quorum()
+				&& this.book.questionnaire().offers(FASTER_MODE)) {
+			Optional<Trial> faster = trial(FASTER_MODE, kept).filter(meets.and(Trial::isSound));
+			if (faster.isPresent()) {
+				return Optional.of(remedy(question, FASTER_MODE, faster.get(), own));
+			}
+		}
+		return requirement.missed() ? Optional.of(lowered(question, kept, meets)) : Optional.empty();
 	}
 
 	/**
@@ -138,12 +144,6 @@ final class Remedies {
 		return levers;
 	}
 
-	/** Another platform can add a standby site, which loses what a cluster keeps. */
-	private static Map<String, List<String>> onSamePlatform(Map<String, List<String>> levers) {
-		levers.remove("platform");
-		return levers;
-	}
-
 	/** Pulls every lever, then releases each as far as possible, the dearest first. */
 	private Optional<Map<String, String>> smallest(Map<String, List<String>> levers, Map<String, String> layout,
 			Predicate<Trial> good) {
@@ -171,6 +171,9 @@ final class Remedies {
 	private Remedy remedy(String question, Map<String, String> change, Trial trial, boolean own) {
 		Nodes nodes = trial.nodes();
 		boolean answered = !change.isEmpty();
+		if (this.tradeOffs.onlyRaisesTheLimit(change, trial)) {
+			return new Remedy(Message.of("remedy.raise-limit"), Map.of(), List.of());
+		}
 		if (!nodes.equals(this.plan.shape().nodes()) && (own || !answered)) {
 			Message layout = Message.of("remedy." + nodes.design().id(), nodes.hosts(), nodes.databases());
 			return new Remedy(

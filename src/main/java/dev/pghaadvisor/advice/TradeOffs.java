@@ -13,7 +13,6 @@ import dev.pghaadvisor.advice.layout.Standing;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.OutageBound;
-import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Built;
@@ -28,7 +27,7 @@ import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Message;
 
 /** Says what a suggested change gives up, by comparing the clusters before and after. */
-record TradeOffs(RuleBook book, Evaluation now, Assessment cluster, Trials trials) {
+record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 
 	/** The outage bound differs by this much between entry points alone. */
 	private static final int SAME_OUTAGE_SECONDS = 3;
@@ -40,16 +39,17 @@ record TradeOffs(RuleBook book, Evaluation now, Assessment cluster, Trials trial
 	Optional<List<Message>> ofFix(Finding warning) {
 		Map<String, String> layout = plan().advice().given().isPresent() ? Built.of(plan().shape()).toMap() : Map.of();
 		return this.trials.of(warning.effect().fix(), layout)
+			.filter((trial) -> !onlyRaisesTheLimit(warning.effect().fix(), trial))
 			.map(this::outcome)
 			.filter((then) -> then.warnings().stream().noneMatch((one) -> one.rule().equals(warning.rule())))
-			.filter((then) -> improves(then) && unmet().containsAll(then.trial().missed()) || isWayOut(then))
+			.filter((then) -> improves(then) && this.current.unmet().containsAll(then.trial().missed())
+					|| isWayOut(then))
 			.map(this::givenUp);
 	}
 
 	/** Negative if the trial's verdicts are better than this cluster's. */
 	int compare(Trial trial) {
-		return Arrays.compare(Standing.ofVerdicts(trial.statuses()),
-				Standing.ofVerdicts(Evaluation.statuses(this.now.requirements())));
+		return Arrays.compare(Standing.ofVerdicts(trial.statuses()), Standing.ofVerdicts(this.current.statuses()));
 	}
 
 	/**
@@ -68,49 +68,30 @@ record TradeOffs(RuleBook book, Evaluation now, Assessment cluster, Trials trial
 				Standing.ofRisks(this.book, this.now.risks())) < 0;
 	}
 
+	/** Returns whether a change of the host limit leaves the cluster as it is. */
+	boolean onlyRaisesTheLimit(Map<String, String> change, Trial trial) {
+		return change.keySet().equals(Set.of("hosts")) && trial.nodes().equals(this.current.nodes())
+				&& machines(trial.sketch()) == machines(plan())
+				&& trial.sketch().synchronous().equals(plan().synchronous());
+	}
+
 	/**
-	 * A cluster with fewer hosts or databases and no worse verdicts, unless the user
-	 * chose the layout.
+	 * Own hosts for etcd and HAProxy, unless the user chose the layout or lacks the
+	 * hosts.
 	 */
-	Optional<Remedy> smaller() {
-		Nodes nodes = plan().shape().nodes();
-		if (nodes.hosts() <= HostsAvailable.THREE.most() || plan().advice().given().isPresent()) {
+	Optional<Remedy> separateLayers() {
+		Map<String, String> change = Map.of("layers", "separate");
+		Nodes nodes = this.current.nodes();
+		if (nodes.single() || plan().advice().given().isPresent() || !this.book.questionnaire().offers(change)
+				|| plan().advice().answers().get(HostsAvailable.CHOICE) != HostsAvailable.EIGHT) {
 			return Optional.empty();
 		}
-		return Stream.of(limit("three"), limit("five"), Map.of("replication", "sync"))
-			.filter(this.book.questionnaire()::offers)
-			.flatMap((change) -> this.trials.of(change, Map.of())
-				.filter((trial) -> trial.nodes().design() == nodes.design() && unmet().containsAll(trial.unmet())
-						&& compare(trial) <= 0)
-				.filter((trial) -> (trial.nodes().hosts() < nodes.hosts()
-						|| trial.nodes().databases() < nodes.databases()) && trial.isSound())
-				.map((trial) -> new Remedy(words(trial.nodes()), change,
-						Stream.concat(shared(trial.nodes()), of(trial).stream()).toList()))
-				.stream())
-			.findFirst();
-	}
-
-	private Message words(Nodes smaller) {
-		return Message.of(OtherSite.of(plan()).isPresent() ? "smaller.apart.site" : "smaller.apart", smaller.hosts())
-			.then(Message.of("smaller.without", smaller.databases()))
-			.then(Message.of("smaller.verdicts"));
-	}
-
-	/** The limit would otherwise have to hold the second site too. */
-	private Map<String, String> limit(String hosts) {
-		return OtherSite.of(plan())
-			.map((other) -> Map.of("hosts", hosts, "second-site", other.shape().single() ? "one" : "three"))
-			.orElse(Map.of("hosts", hosts));
-	}
-
-	private Stream<Message> shared(Nodes smaller) {
-		return Stream.of(Role.HAPROXY, Role.ETCD)
-			.filter((role) -> smaller.dedicated(role) == 0 && plan().shape().nodes().dedicated(role) > 1)
-			.map((role) -> Message.of("trade.shared", role.programs().get(0)));
-	}
-
-	private List<String> unmet() {
-		return this.now.requirements().stream().filter((one) -> !one.met()).map(Requirement::question).toList();
+		return this.trials.of(change, Map.of())
+			.filter((trial) -> trial.meets("layers") && machines(trial.sketch()) > machines(plan()))
+			.map((trial) -> new Remedy(Stream.of(Role.ETCD, Role.HAPROXY)
+				.filter((role) -> nodes.has(role) && nodes.roles().get(0).contains(role))
+				.map((role) -> Message.of("why-hosts." + role.id()))
+				.reduce(Message.NONE, Message::then), change, of(trial)));
 	}
 
 	List<Message> of(Trial trial) {
@@ -118,7 +99,7 @@ record TradeOffs(RuleBook book, Evaluation now, Assessment cluster, Trials trial
 	}
 
 	ClusterPlan plan() {
-		return this.cluster.plan();
+		return this.current.sketch();
 	}
 
 	private Outcome outcome(Trial trial) {
@@ -128,21 +109,21 @@ record TradeOffs(RuleBook book, Evaluation now, Assessment cluster, Trials trial
 	private List<Message> givenUp(Outcome then) {
 		ClusterPlan after = then.trial().sketch();
 		List<Message> costs = new ArrayList<>();
-		List<String> unmet = unmet();
+		List<String> unmet = this.current.unmet();
 		then.trial()
 			.unmet()
 			.stream()
 			.filter((question) -> !unmet.contains(question))
 			.forEach((question) -> costs.add(Message.of("trade.requirement", Message.of("requirement." + question))));
-		if (unmet.contains("hosts") && plan().advice().answers().is("second-site", "by-need")
-				&& after.advice().answers().is("second-site", "one", "three")) {
-			costs.add(Message.of("trade.beyond-limit"));
-		}
 		if (after.shape().single() && !plan().shape().single()) {
 			costs.add(Message.of("trade.failover"));
 		}
 		else if (after.shape().design() == Design.SIMPLE && plan().shape().design() == Design.FULL) {
 			costs.add(Message.of("trade.haproxy"));
+		}
+		int copies = after.shape().nodes().databases();
+		if (copies > 1 && copies < plan().shape().nodes().databases()) {
+			costs.add(Message.of("trade.copies", copies, plan().shape().nodes().databases()));
 		}
 		if (after.synchronous().on() && !plan().synchronous().on()) {
 			costs.add(Message.of("trade.commits-wait"));
@@ -166,7 +147,7 @@ record TradeOffs(RuleBook book, Evaluation now, Assessment cluster, Trials trial
 
 	private List<Message> figures(Assessment after) {
 		List<Message> costs = new ArrayList<>();
-		OutageBound before = this.cluster.outage();
+		OutageBound before = this.current.assessment().outage();
 		OutageBound outage = after.outage();
 		if (!before.unbounded() && !outage.unbounded() && outage.seconds() > before.seconds() + SAME_OUTAGE_SECONDS) {
 			costs.add(Message.of("trade.outage", outage.seconds(), before.seconds()));

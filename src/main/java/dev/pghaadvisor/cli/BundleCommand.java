@@ -150,7 +150,8 @@ final class BundleCommand implements Runnable {
 			.stream()
 			.filter((one) -> !one.met())
 			.forEach((one) -> command.getErr()
-				.printf("%s is %s: %s%s%n", one.question(), one.missed() ? "missed" : "not covered", one.reason(),
+				.printf("%s%s: %s%s%n", one.question(),
+						one.missed() ? " is missed" : one.scored() ? " is not covered" : "", one.reason(),
 						advised.recommendation()
 							.explanation()
 							.remedy(one)

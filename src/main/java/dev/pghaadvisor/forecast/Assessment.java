@@ -145,7 +145,7 @@ public final class Assessment {
 	/** The estimate with other staff or hardware. */
 	Availability availability(Team team, FailureDomains domains) {
 		return Availability.of(answers().get(Promise.CHOICE), shape(), this.deciding.get(),
-				this.typed.over(Assumptions.usual(shape(), team, domains, serverLoss())));
+				this.typed.over(Assumptions.usual(shape(), team, domains, serverLoss(), repairHours())));
 	}
 
 	/**

@@ -50,16 +50,22 @@ public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes
 	public static Assumptions usual(ClusterPlan plan) {
 
 		Answers answers = plan.advice().answers();
-		return usual(plan.shape(), answers.get(Team.CHOICE), answers.get(FailureDomains.CHOICE), ServerLoss.of(plan));
+		return usual(plan.shape(), answers.get(Team.CHOICE), answers.get(FailureDomains.CHOICE), ServerLoss.of(plan),
+				Assessment.of(plan).repairHours());
 	}
 
 	static Assumptions usual(Shape shape, Team team, FailureDomains domains, ServerLoss loss) {
+		return usual(shape, team, domains, loss, SingleServer.REPAIR_MINUTES / 60);
+	}
+
+	static Assumptions usual(Shape shape, Team team, FailureDomains domains, ServerLoss loss, long repairHours) {
 		Map<Event, Double> perYear = new EnumMap<>(Event.class);
 		Map<Event, Double> minutes = new EnumMap<>(Event.class);
 		for (Event event : Event.values()) {
 			perYear.put(event, event.perYear(shape, domains));
 			if (event.people()) {
-				minutes.put(event, Math.min(MAX_MINUTES, event.minutes(shape, domains, loss) + team.wait(event)));
+				minutes.put(event,
+						Math.min(MAX_MINUTES, event.minutes(shape, domains, loss, repairHours) + team.wait(event)));
 			}
 		}
 		return new Assumptions(perYear, minutes);

@@ -86,7 +86,7 @@ public enum Event {
 			case SWITCHOVER -> "Estimate: you reboot the server once a month for updates, which takes 5 minutes.";
 			case TWO_HOSTS ->
 				"Estimate: once every 5 years. A repair or restore takes 4 hours, and promoting a standby on separate hardware takes 15 minutes. "
-						+ Messages.text("event.no-backups") + " " + WAIT;
+						+ Messages.text("event.long-restore") + " " + Messages.text("event.no-backups") + " " + WAIT;
 			default -> this.because;
 		};
 	}
@@ -124,7 +124,7 @@ public enum Event {
 	/**
 	 * @param loss what a single server takes with it
 	 */
-	double minutes(Shape shape, FailureDomains domains, ServerLoss loss) {
+	double minutes(Shape shape, FailureDomains domains, ServerLoss loss, long repairHours) {
 		if (this != TWO_HOSTS || !shape.single() && domains != FailureDomains.SHARED) {
 			return this.minutes;
 		}
@@ -132,7 +132,7 @@ public enum Event {
 			return Assumptions.MAX_MINUTES;
 		}
 		return (loss == ServerLoss.LATEST_COMMITS && domains != FailureDomains.SHARED) ? SingleServer.PROMOTION_MINUTES
-				: SingleServer.REPAIR_MINUTES;
+				: shape.single() ? 60 * repairHours : SingleServer.REPAIR_MINUTES;
 	}
 
 }

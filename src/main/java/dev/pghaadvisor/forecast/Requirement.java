@@ -17,7 +17,10 @@ public record Requirement(String question, Status status, Message reason) {
 		MISSED,
 
 		/** The files leave it to the user. */
-		NOT_COVERED
+		NOT_COVERED,
+
+		/** The user's other answers rule out a default, which isn't scored. */
+		CONSEQUENCE
 
 	}
 
@@ -29,6 +32,10 @@ public record Requirement(String question, Status status, Message reason) {
 
 	public boolean met() {
 		return this.status == Status.MET;
+	}
+
+	public boolean scored() {
+		return this.status != Status.CONSEQUENCE;
 	}
 
 	public boolean missed() {

@@ -2,6 +2,7 @@ package dev.pghaadvisor.forecast;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -55,15 +56,31 @@ public final class Requirements {
 	private record Verdict(String question, Status status, Supplier<Message> reason) {
 	}
 
+	/** The verdicts that count for the score. */
 	public static List<Requirement> of(ClusterPlan plan) {
-		return of(Assessment.of(plan));
+		return of(Assessment.of(plan)).stream().filter(Requirement::scored).toList();
 	}
 
 	public static List<Requirement> of(Assessment cluster) {
-		return judge(cluster).map((one) -> new Requirement(one.question(), one.status(), one.reason().get())).toList();
+		Answers answers = cluster.plan().advice().answers();
+		return judge(cluster)
+			// The verdict on the outage already says that writes stop.
+			.filter((one) -> !one.question().equals("host-failures") || answers.isAsked(one.question())
+					|| !cluster.outage().lost().unbounded())
+			.map((one) -> (one.status() == Status.MET || answers.isAsked(one.question()))
+					? new Requirement(one.question(), one.status(), one.reason().get())
+					: new Requirement(one.question(), Status.CONSEQUENCE, withoutLimit(one.reason().get())))
+			.toList();
 	}
 
-	/** Each requirement's status by its question, without the reasons. */
+	/** A sentence that quotes the user's limit has a twin for users who set none. */
+	private static Message withoutLimit(Message reason) {
+		String twin = reason.key() + ".unasked";
+		return new Message(twin, List.of(), "").in(Locale.ENGLISH).isPresent()
+				? Message.of(twin, reason.arguments().toArray()) : reason;
+	}
+
+	/** Each status by its question, without the reasons. Defaults count as asked for. */
 	public static Map<String, Status> statuses(Assessment cluster) {
 		return judge(cluster).collect(Collectors.toMap(Verdict::question, Verdict::status));
 	}
@@ -83,7 +100,7 @@ public final class Requirements {
 			case "availability" -> cluster.outage().unbounded();
 			case "sites" -> cluster.survival().spansSites() || cluster.shape().single();
 			case "drivers" -> cluster.shape().entry() == ClientAccess.MULTI_HOST || cluster.shape().single();
-			case "hosts", "host-failures", "reporting" -> true;
+			case "hosts", "host-failures", "reporting", "layers" -> true;
 			default -> cluster.shape().single();
 		};
 	}
@@ -99,6 +116,7 @@ public final class Requirements {
 		all.routing();
 		all.connections();
 		all.addOns();
+		all.layers();
 		all.hostLimit();
 		return all.verdicts.stream();
 	}
@@ -157,11 +175,8 @@ public final class Requirements {
 	private void hostFailures() {
 		String question = HostFailures.CHOICE.id();
 		// An hour doesn't ask for automatic failover.
-		// Two sites with too few hosts for strict mode already miss the outage and
-		// the hosts. A third miss would rank them below two asynchronous servers.
-		boolean byOutage = this.answers.is("rto", "hour") || !this.shape.single() && OtherSite.of(this.plan).isPresent()
-				&& this.answers.is("second-site", "by-need") && this.answers.is("hosts", "two-and-witness", "three");
-		if (byOutage && this.answers.is(question, "one") && this.cluster.outage().lost().unbounded()) {
+		if (this.answers.is("rto", "hour") && this.answers.is(question, "one")
+				&& this.cluster.outage().lost().unbounded()) {
 			return;
 		}
 		Survival survival = this.cluster.survival();
@@ -186,7 +201,8 @@ public final class Requirements {
 		if (this.cluster.survival().spansSites()) {
 			List<String> fatal = this.cluster.survival().fatalSites();
 			if (fatal.isEmpty()) {
-				add("sites", Status.MET, "any-one");
+				add("sites", this.shape.hasExistingEtcd() ? Status.NOT_COVERED : Status.MET,
+						this.shape.hasExistingEtcd() ? "your-etcd" : "any-one");
 			}
 			else {
 				add("sites", Status.MISSED, "fatal", String.join(", ", fatal));
@@ -280,7 +296,8 @@ public final class Requirements {
 
 	/** The question is about the cluster's hosts. A backup host has its own question. */
 	private void hostLimit() {
-		HostsAvailable limit = this.answers.get(HostsAvailable.CHOICE);
+		String question = HostsAvailable.CHOICE.id();
+		HostsAvailable limit = HostsAvailable.CHOICE.read(this.answers.unadjusted(question).option().id());
 		if (limit != HostsAvailable.EIGHT) {
 			int hosts = this.plan.hosts().size()
 					+ OtherSite.of(this.plan).map((other) -> other.inventory().hosts().size()).orElse(0);
@@ -288,22 +305,20 @@ public final class Requirements {
 			if (this.plan.advice().settings().value(Standby.CHOICE) == Standby.SITE) {
 				most += this.answers.is("second-site", "one") ? 1 : this.answers.is("second-site", "three") ? 3 : 0;
 			}
-			add(HostsAvailable.CHOICE.id(), (hosts <= most) ? Status.MET : Status.MISSED, counted(hosts), hosts, most);
+			// The witness is then the backup host.
+			boolean voting = limit == HostsAvailable.TWO && this.shape.backupsOnWitness();
+			hosts -= voting ? 1 : 0;
+			add(question, (hosts <= most) ? Status.MET : Status.MISSED,
+					voting ? "beside-witness" : this.shape.extraBackupHost() ? "beside-backups" : "count", hosts, most);
 		}
 	}
 
-	/**
-	 * The advisor can replace the answer about hosts, so its two smallest layouts quote
-	 * no limit.
-	 */
-	private String counted(int hosts) {
-		if (this.plan.hasStandbyServer() && hosts == 2) {
-			return "servers";
+	private void layers() {
+		if (this.answers.is("layers", "separate")) {
+			boolean apart = !this.shape.etcdOnDatabaseHosts()
+					&& (this.shape.design() == Design.SIMPLE || !this.shape.entryOnDatabaseHosts());
+			add("layers", apart ? Status.MET : Status.MISSED, apart ? "apart" : "shared");
 		}
-		if (this.shape.backupsOnWitness() && hosts == 3 && this.answers.is("hosts", "two-and-witness")) {
-			return "voting";
-		}
-		return this.shape.extraBackupHost() ? "beside-backups" : "count";
 	}
 
 	private void included(String question, boolean included) {

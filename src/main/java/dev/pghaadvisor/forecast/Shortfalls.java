@@ -50,11 +50,14 @@ public final class Shortfalls {
 	}
 
 	/**
-	 * Checks the forecast outage, data loss and availability against the user's
-	 * requirements.
+	 * Checks the forecast outage, data loss and availability against the limits that the
+	 * user set.
 	 */
 	public static List<Finding> of(Assessment cluster) {
-		return Stream.of(rto(cluster), rpo(cluster), availability(cluster), lateDemotion(cluster.facts()))
+		Answers answers = cluster.plan().advice().answers();
+		return Stream.of(rto(cluster).filter((miss) -> answers.isAsked("rto")),
+				rpo(cluster).filter((miss) -> answers.isAsked("rpo")),
+				availability(cluster).filter((miss) -> answers.isAsked("availability")), lateDemotion(cluster.facts()))
 			.flatMap(Optional::stream)
 			.toList();
 	}

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.plan;
 
 import java.util.List;
+import java.util.Map;
 
 import dev.pghaadvisor.plan.network.Transport;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
@@ -41,6 +42,13 @@ public final class PlanChoices {
 	public static final Choice.Ruled<Integer> DATABASE_HOST_LOSSES = new Choice.Ruled<>("database-host-losses",
 			Values.numbers(0, 2));
 
+	/**
+	 * Whether etcd needs its own disk on the database hosts. Only the order list reads
+	 * it.
+	 */
+	public static final Choice.Ruled<Boolean> OWN_ETCD_DISK = new Choice.Ruled<>("etcd-disk",
+			Values.of(Map.of("own", true, "shared", false)));
+
 	/** All choices, with the questions first. */
 	public static final List<Choice<?>> ALL = List.of(WriteLoad.CHOICE, HostFailures.CHOICE, ReadScaling.CHOICE,
 			HostsAvailable.CHOICE, Footprint.CHOICE, ClientAccess.CHOICE, Balancer.CHOICE, Platform.CHOICE,
@@ -48,7 +56,8 @@ public final class PlanChoices {
 			PatroniTimers.LOOP_WAIT, PatroniTimers.RETRY_TIMEOUT, PatroniTimers.PRIMARY_START_TIMEOUT, Synchronous.MODE,
 			Synchronous.NODE_COUNT, ClusterPlan.MAXIMUM_LAG_ON_FAILOVER, PostgresSettings.REPLICATION_TIMEOUT,
 			DATABASE_HOSTS, DATABASE_HOST_LOSSES, Watchdog.CHOICE, AddOns.POOLER, AddOns.BACKUPS, AddOns.MONITORING,
-			Synchronous.STRICT, Synchronous.QUORUM, PostgresSettings.PRELOAD, Standby.CHOICE, StandbySize.CHOICE);
+			Synchronous.STRICT, Synchronous.QUORUM, PostgresSettings.PRELOAD, Standby.CHOICE, StandbySize.CHOICE,
+			OWN_ETCD_DISK);
 
 	/**
 	 * Settings that invariants check against each other: the timers, the entry point and

@@ -70,14 +70,8 @@ public final class Answers {
 		List<Answer> all = new ArrayList<>();
 		for (Question question : questionnaire.questions()) {
 			String given = raw.get(question.id());
-			if (given == null) {
-				all.add(new Answer(question, question.option(question.defaultOption()), AnswerSource.DEFAULTED));
-			}
-			else if (given.equals(Question.NOT_SURE)) {
-				all.add(new Answer(question, question.option(question.notSure().option()), AnswerSource.ASSUMED));
-			}
-			else if (question.options().stream().anyMatch((option) -> option.id().equals(given))) {
-				all.add(new Answer(question, question.option(given), AnswerSource.GIVEN));
+			if (given == null || question.accepts(given)) {
+				all.add(read(question, given));
 			}
 			else {
 				List<String> valid = new ArrayList<>(question.options().stream().map(Option::id).toList());
@@ -102,6 +96,15 @@ public final class Answers {
 			}
 		}
 		return answers;
+	}
+
+	private static Answer read(Question question, @Nullable String given) {
+		if (given == null) {
+			return new Answer(question, question.option(question.defaultOption()), AnswerSource.DEFAULTED);
+		}
+		return given.equals(Question.NOT_SURE)
+				? new Answer(question, question.option(question.notSure().option()), AnswerSource.ASSUMED)
+				: new Answer(question, question.option(given), AnswerSource.GIVEN);
 	}
 
 	private static Answer adjusted(Answer answer, @Nullable String option) {
@@ -141,6 +144,17 @@ public final class Answers {
 	/** Returns whether the user left this answer to the advisor. */
 	public boolean isOpen(String question) {
 		return this.questionnaire.asks(question) && this.questionnaire.prompt(question).follows(this);
+	}
+
+	/** Returns whether the user answered this question, which a custom one can lack. */
+	public boolean isAsked(String question) {
+		return this.raw.containsKey(question);
+	}
+
+	/** The user's own answer, or its default if the advisor replaced that. */
+	public Answer unadjusted(String question) {
+		Answer answer = answer(question);
+		return this.adjustments.containsKey(question) ? read(answer.question(), this.raw.get(question)) : answer;
 	}
 
 	public Derive derive() {
@@ -233,7 +247,7 @@ public final class Answers {
 	public Answers adjusted(Map<String, String> change) {
 		Map<String, String> all = new HashMap<>(this.adjustments);
 		all.putAll(change);
-		return of(this.questionnaire, given(), this.facts, all);
+		return of(this.questionnaire, this.raw, this.facts, all);
 	}
 
 	/**
@@ -241,7 +255,7 @@ public final class Answers {
 	 * such as the real number of hosts.
 	 */
 	public Answers knowing(Map<String, String> facts) {
-		return (this.derive == Derive.ALL) ? of(this.questionnaire, given(), Map.copyOf(facts), this.adjustments)
+		return (this.derive == Derive.ALL) ? of(this.questionnaire, this.raw, Map.copyOf(facts), this.adjustments)
 				: this;
 	}
 

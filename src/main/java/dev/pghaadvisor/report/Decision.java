@@ -1,9 +1,12 @@
 package dev.pghaadvisor.report;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
+import org.jspecify.annotations.Nullable;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Remedy;
@@ -16,7 +19,6 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.text.Messages;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a report opens with: whether the cluster meets each requirement, and what to
@@ -27,17 +29,19 @@ import org.jspecify.annotations.Nullable;
  * design saves
  * @param other the other design, or null if the answers or the hosts rule it out
  * @param sizing the order's total and the size that it is for (since schema 12)
- * @param fewerHosts a smaller cluster with the same verdicts (since schema 12)
+ * @param fewerHosts a smaller cluster with the same verdicts (schemas 12 to 14)
  * @param splitBrain what keeps two hosts from accepting writes (since schema 12)
- * @param haproxy whether the cluster needs HAProxy (since schema 12)
+ * @param haproxy whether the cluster needs HAProxy (since schema 12), or null if nothing
+ * fails over
+ * @param layers the offer of own hosts for etcd and HAProxy (since schema 15)
  */
 public record Decision(List<Verdict> requirements, List<Order> order, List<Message> migration, List<Message> gains,
 		@Nullable OtherDesign other, List<Message> sizing, @Nullable FewerHosts fewerHosts, List<Message> splitBrain,
-		@Nullable HaproxyAnswer haproxy) {
+		@Nullable HaproxyAnswer haproxy, @Nullable Layers layers) {
 
 	/** Blocked advice and reports before schema 10 have no verdicts. */
 	static final Decision NONE = new Decision(List.of(), List.of(), List.of(), List.of(), null, List.of(), null,
-			List.of(), null);
+			List.of(), null, null);
 
 	public Decision {
 		requirements = List.copyOf(requirements);
@@ -58,10 +62,20 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 
 	}
 
+	/** What separate layers gain and cost, and the answers that lead to them. */
+	public record Layers(Remedy remedy, ReportView.@Nullable Fix fix) {
+
+		public String line() {
+			return Message.of("layers.in-yaml", this.remedy.words(), InYaml.pairs(this.remedy.answers()))
+					+ Remedy.inReturn(this.remedy.givesUp());
+		}
+
+	}
+
 	/**
 	 * A requirement's verdict.
 	 *
-	 * @param status met, missed or not-covered
+	 * @param status met, missed, not-covered or consequence
 	 * @param fix the answers that the remedy leads up to
 	 */
 	public record Verdict(String question, Message title, String status, Message reason, @Nullable Remedy remedy,
@@ -69,6 +83,10 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 
 		public boolean met() {
 			return this.status.equals(Requirement.Status.MET.id());
+		}
+
+		boolean scored() {
+			return !this.status.equals(Requirement.Status.CONSEQUENCE.id());
 		}
 
 		public Message label() {
@@ -96,16 +114,16 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		ClusterPlan plan = cluster.plan();
 		Shape shape = plan.shape();
 		Optional<Assessment> other = recommendation.explanation().otherDesign();
-		return new Decision(recommendation.requirements().stream().map((one) -> verdict(one, recommendation)).toList(),
-				Order.of(plan), Steps.importConditions(plan), overOneServer(cluster),
+		return new Decision(verdicts(recommendation), Order.of(plan), Steps.importConditions(plan),
+				overOneServer(cluster),
 				(other.isPresent() && !recommendation.hasLayoutNotice() && plan.advice().allows(shape.design().other()))
 						? other(recommendation, shape.design().other()) : null,
-				Order.sizing(plan),
+				Order.sizing(plan), null, SplitBrain.of(plan),
+				shape.single() ? null : HaproxyAnswer.of(recommendation, cluster, other),
 				recommendation.explanation()
-					.fewerHosts()
-					.map((remedy) -> new FewerHosts(remedy, fix(remedy, recommendation)))
-					.orElse(null),
-				SplitBrain.of(plan), HaproxyAnswer.of(recommendation, cluster, other));
+					.separateLayers()
+					.map((remedy) -> new Layers(remedy, fix(remedy, recommendation)))
+					.orElse(null));
 	}
 
 	/** One server is down for as long as the availability estimate assumes. */
@@ -122,11 +140,18 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		return new OtherDesign(Message.of("decision.take-" + design.id()), ReportView.query(query));
 	}
 
-	private static Verdict verdict(Requirement requirement, Recommendation recommendation) {
-		Optional<Remedy> remedy = recommendation.explanation().remedy(requirement);
-		return new Verdict(requirement.question(), Message.of("requirement." + requirement.question()),
-				requirement.status().id(), requirement.reason(), remedy.orElse(null),
-				remedy.map((one) -> fix(one, recommendation)).orElse(null));
+	private static List<Verdict> verdicts(Recommendation recommendation) {
+		List<Verdict> verdicts = new ArrayList<>();
+		for (Requirement one : recommendation.requirements()) {
+			Optional<Remedy> remedy = recommendation.explanation()
+				.remedy(one)
+				// Several consequences of one choice share their way out.
+				.filter((way) -> one.scored()
+						|| verdicts.stream().noneMatch((earlier) -> way.equals(earlier.remedy())));
+			verdicts.add(new Verdict(one.question(), Message.of("requirement." + one.question()), one.status().id(),
+					one.reason(), remedy.orElse(null), remedy.map((way) -> fix(way, recommendation)).orElse(null)));
+		}
+		return verdicts;
 	}
 
 	private static ReportView.@Nullable Fix fix(Remedy remedy, Recommendation recommendation) {
@@ -135,7 +160,8 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 
 	/** Such as "Meets 6 of 7 requirements". */
 	public String score() {
-		return Messages.text("decision.score", this.requirements.size() - unmet().size(), this.requirements.size());
+		return Messages.text("decision.score", this.requirements.size() - unmet().size(),
+				this.requirements.stream().filter(Verdict::scored).count());
 	}
 
 	public List<Verdict> unmet() {
@@ -148,7 +174,7 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	 */
 	@Nullable Boolean kept(String question) {
 		return this.requirements.stream()
-			.filter((one) -> one.question().equals(question)
+			.filter((one) -> one.question().equals(question) && one.scored()
 					&& !one.status().equals(Requirement.Status.NOT_COVERED.id()))
 			.map(Verdict::met)
 			.findFirst()

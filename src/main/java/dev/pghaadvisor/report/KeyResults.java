@@ -137,14 +137,17 @@ final class KeyResults {
 		List<ReportView.Tile> tiles = new ArrayList<>();
 		boolean single = plan.shape().single();
 		if (single) {
-			tiles.add(new OneServer(plan).outage(limit(Shortfalls.allowedOutage(answers), answers, "rto"),
+			tiles.add(new OneServer(plan).outage(
+					limit(Shortfalls.allowedOutage(answers), answers, "rto", decision.kept("rto")),
 					decision.kept("rto")));
 			tiles.add(new OneServer(plan).loss(cluster.serverLoss(),
-					limit(Shortfalls.allowedLoss(answers), answers, "rpo"), decision.kept("rpo")));
+					limit(Shortfalls.allowedLoss(answers), answers, "rpo", decision.kept("rpo")),
+					decision.kept("rpo")));
 		}
 		else {
 			tiles.add(outage(recommendation.explanation().ownForecast().orElseThrow(), answers, decision.kept("rto")));
-			tiles.add(loss(cluster.loss(), answers, cluster.keepsLossLimit()));
+			tiles.add(loss(cluster.loss(), answers,
+					(cluster.keepsLossLimit() || answers.isAsked("rpo")) ? cluster.keepsLossLimit() : null));
 		}
 		if (plan.unsafeSettings().contains("fsync")) {
 			// Without fsync, a power loss can corrupt the database.
@@ -186,7 +189,7 @@ final class KeyResults {
 		Forecast lost = own.leaderFailure();
 		int allowed = Shortfalls.allowedOutage(answers);
 		String about = Messages.text("tile.outage");
-		String limit = limit(allowed, answers, "rto");
+		String limit = limit(allowed, answers, "rto", kept);
 		if (bound.unbounded()) {
 			return new ReportView.Tile("outage", about, bound.words(),
 					limit + (lost.unbounded() ? lost.how() : Messages.text("miss.own-delay.because")), kept);
@@ -199,7 +202,7 @@ final class KeyResults {
 
 	private static ReportView.Tile loss(DataLoss loss, Answers answers, @Nullable Boolean kept) {
 		String about = "Data loss if the leader fails";
-		String limit = limit(Shortfalls.allowedLoss(answers), answers, "rpo");
+		String limit = limit(Shortfalls.allowedLoss(answers), answers, "rpo", kept);
 		if (!loss.possible()) {
 			return new ReportView.Tile("loss", about, loss.words(), limit + Messages.text("tile.no-loss"), kept);
 		}
@@ -216,15 +219,17 @@ final class KeyResults {
 		String otherwise = shared.filter((one) -> year.fits() && !one.fits())
 			.map((one) -> " Only " + one.percent() + "% if hosts share hardware.")
 			.orElse("");
-		boolean promised = year.budgetSeconds() > 0;
+		boolean promised = year.budgetSeconds() > 0 && kept != null;
 		return new ReportView.Tile("availability", "Estimated availability", year.percent() + "%",
 				(promised ? "Target: " + year.target() + "%" + unasked(answers, "availability") + "." + otherwise
 						: "No target.") + excluded,
 				kept);
 	}
 
-	private static String limit(int seconds, Answers answers, String question) {
-		return "Limit: %d s%s. ".formatted(seconds, unasked(answers, question));
+	/** A default only appears as a limit if the cluster keeps it. */
+	private static String limit(int seconds, Answers answers, String question, @Nullable Boolean kept) {
+		return (kept == null && !answers.isAsked(question)) ? ""
+				: "Limit: %d s%s. ".formatted(seconds, unasked(answers, question));
 	}
 
 	/** Marks limits that the user didn't set. */

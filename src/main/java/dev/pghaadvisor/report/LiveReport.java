@@ -4,9 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
+
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.bundle.ClientSettings;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.report.ReportView.Change;
 import dev.pghaadvisor.report.ReportView.Chosen;
 import dev.pghaadvisor.report.ReportView.Contrast;
@@ -23,9 +27,6 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.text.Message;
-import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Words each section of a recommendation when it is first read, so that a page only pays
@@ -89,6 +90,9 @@ final class LiveReport implements Report {
 		this.answers = SingletonSupplier.of(() -> this.advice.answers()
 			.all()
 			.stream()
+			// The rules get the hosts that the cluster has, but the user set a limit.
+			.map((answer) -> answer.question().id().equals(HostsAvailable.CHOICE.id())
+					? this.advice.answers().unadjusted(HostsAvailable.CHOICE.id()) : answer)
 			.map((answer) -> ReportViews.answer(answer, facts()))
 			.toList());
 		this.reasons = SingletonSupplier.of(() -> ReportViews.reasons(this.advice));

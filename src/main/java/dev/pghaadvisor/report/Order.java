@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.PlanChoices;
 import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.settings.WriteLoad;
@@ -105,9 +106,17 @@ public record Order(long count, Message kind, Message size) {
 		// A restore or a major upgrade keeps the old data beside the new.
 		int data = Math.max(SMALL_DISK_GB, 2 * plan.databaseGb());
 		boolean onWitness = plan.shape().with(first).backupsOnWitness();
+		// A lone standby server has no election that a slow etcd could lose.
+		int withEtcdDisk = !plan.advice().settings().value(PlanChoices.OWN_ETCD_DISK) ? 0
+				: Stream.concat(Stream.of(first), other.map((site) -> site.beside(first)).stream())
+					.mapToInt((site) -> site.single() ? 0 : site.etcdMembers() - site.dedicated(Role.ETCD))
+					.sum();
 		List<Machines> machines = new ArrayList<>(List.of(
-				new Machines(nodes.databases(), "database", host.cores(), host.memoryGb(), data + host.walDiskGb(),
-						Message.of("order.data-disks", data, host.walDiskGb())),
+				new Machines(withEtcdDisk, "database", host.cores(), host.memoryGb(),
+						data + host.walDiskGb() + SMALL_DISK_GB,
+						Message.of("order.data-and-etcd-disks", data, host.walDiskGb(), SMALL_DISK_GB)),
+				new Machines(nodes.databases() - withEtcdDisk, "database", host.cores(), host.memoryGb(),
+						data + host.walDiskGb(), Message.of("order.data-disks", data, host.walDiskGb())),
 				small(nodes.hosts() - nodes.databases() - nodes.dedicated(Role.HAPROXY) - (onWitness ? 1 : 0), "etcd",
 						"order.ssd", SMALL_DISK_GB),
 				small(nodes.dedicated(Role.HAPROXY), "proxy", "order.ssd", SMALL_DISK_GB)));

@@ -76,7 +76,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		@Nullable Replay replay, @Nullable ClientSettings clientSettings) implements Report {
 
 	/** The current schema version. */
-	static final int SCHEMA = 14;
+	static final int SCHEMA = 15;
 
 	/** The option for "I don't know". */
 	private static final String UNKNOWN = "unknown";

@@ -10,6 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Remedy;
 import dev.pghaadvisor.forecast.Assessment;
@@ -18,6 +20,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Flow;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.PlanChoices;
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedSize;
@@ -42,7 +45,6 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.NearMiss;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.text.Messages;
-import org.jspecify.annotations.Nullable;
 
 /** Converts a recommendation into the text and numbers shown in a report. */
 final class ReportViews {
@@ -301,6 +303,9 @@ final class ReportViews {
 		}
 		if (plan.shape().single()) {
 			idle.addAll(ABOUT_REPLICAS);
+		}
+		if (plan.shape().single() || !plan.shape().etcdOnDatabaseHosts()) {
+			idle.add(PlanChoices.OWN_ETCD_DISK.id());
 		}
 		// The lag limit also applies to a load balancer that routes reads.
 		if (plan.readRouting().throughBalancer()) {

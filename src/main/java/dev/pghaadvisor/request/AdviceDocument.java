@@ -68,7 +68,7 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 	/**
 	 * The verdict on one answer.
 	 *
-	 * @param status met, missed or not-covered
+	 * @param status met, missed, not-covered or consequence
 	 * @param change the smallest change that meets it, or empty
 	 * @param fix the answers that this change needs
 	 */

@@ -36,8 +36,8 @@ public record Advised(Recommendation recommendation, List<String> notices, Bundl
 	/** The warnings that a client of the zip or the command line must not miss. */
 	private static final Set<String> ANNOUNCED = Set.of(LayoutNotices.RUNNING, LayoutNotices.RESHAPED,
 			LayoutNotices.DESIGN_KEPT, "design-is-impossible", "replication-is-kept", "standby-has-no-files",
-			"standby-lacks-hosts", "roles-decide-the-layout", "roles-lack-haproxy", "roles-survive-one-failure",
-			"config-files-only", "backups-need-a-host");
+			"standby-lacks-hosts", "hosts-decide-the-size", "roles-decide-the-layout", "roles-lack-haproxy",
+			"roles-survive-one-failure", "config-files-only", "backups-need-a-host");
 
 	public static Advised of(Advisor advisor, ClusterRequest request) {
 		ClusterRequest.Upgraded upgraded = request.upgrade(advisor.ruleBook());

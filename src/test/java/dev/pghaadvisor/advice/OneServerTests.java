@@ -28,11 +28,10 @@ class OneServerTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "one", "two" })
 	void noRequirementAddsHostsOrMakesCommitsWait(String hosts) {
-		Recommendation result = ADVISOR
-			.consult(
-					Map.of("hosts", hosts, "criticality", "mission-critical", "rpo", "zero", "without-standby", "stop",
-							"routing", "advanced", "read-scaling", "now", "network", "aws", "sites", "three"),
-					Map.of());
+		Recommendation result = ADVISOR.consult(
+				Map.of("hosts", hosts, "criticality", "mission-critical", "rpo", "zero", "without-standby", "stop",
+						"routing", "advanced", "read-scaling", "now", "network", "aws", "sites", "three", "rto", "60s"),
+				Map.of());
 		assertThat(result.plan().shape().id()).isEqualTo("debian-13-simple-1");
 		assertThat(result.plan().synchronous().on()).isFalse();
 		assertThat(result.plan().hasStandbyServer()).isEqualTo(hosts.equals("two"));

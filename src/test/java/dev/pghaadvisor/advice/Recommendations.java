@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.rules.RuleBook;
 
 /** Builds recommendations for tests from the shipped rules. */
@@ -22,7 +24,7 @@ public final class Recommendations {
 			"tolerated");
 
 	public static final Map<String, String> SHOP = Map.of("criticality", "revenue", "availability", "99.99", "rpo",
-			"zero", "read-scaling", "now");
+			"zero", "read-scaling", "now", "layers", "separate");
 
 	/** The file name of a made-up lab recording. */
 	public static final String RECORDED = "debian-13-simple-3.json";
@@ -40,6 +42,11 @@ public final class Recommendations {
 
 	public static Recommendation blocked() {
 		return ADVISOR.consult(Map.of("hosts", "two", "host-failures", "two"), Map.of());
+	}
+
+	/** The plan for a recording's answers and roles. */
+	public static ClusterPlan recorded(Map<String, String> answers, Nodes nodes) {
+		return Planner.ofRecording(ADVISOR.ruleBook(), answers, nodes).orElseThrow();
 	}
 
 	/** Reads answers in the form of a query string. */

@@ -35,7 +35,7 @@ class RehearsalTests {
 	@Exhaustive
 	@CsvSource(delimiter = '|',
 			textBlock = """
-					timers.yaml   | retry-timeout: "5" } }           | retry-timeout: "10" } }                     | the preset shop | timers-within-ttl: loop_wait 5 + 2 * retry_timeout 10 = 25 > ttl 20
+					timers.yaml   | retry-timeout: "5" } }           | retry-timeout: "10" } }                     | the preset payments | timers-within-ttl: loop_wait 5 + 2 * retry_timeout 10 = 25 > ttl 20
 					timers.yaml   | primary-start-timeout: "30"      | primary-start-timeout: "0"                  | {rto=        | restart-in-place-without-synchronous-mode
 					settings.yaml | network: [gcp], drivers: [single-host, unknown] } | network: [gcp], drivers: [unknown] } | network=gcp} | The entry point is cloud-lb, but the setting 'balancer' is none
 					settings.yaml | { design: [full], hosts: [three], | { design: [full], hosts: [three], storage: [hdd], | hosts=three} | The footprint simple-3 does not belong to the design full

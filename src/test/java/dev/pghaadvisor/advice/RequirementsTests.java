@@ -33,18 +33,18 @@ class RequirementsTests {
 			rpo=zero&without-standby=continue | rpo | missed | without-standby=stop
 			rpo=zero&without-standby=continue&sites=distant&platform=rhel-9 | rpo | missed | without-standby=stop
 			rpo=zero&hosts=two-and-witness | rpo | missed | hosts=three
-			replication=quorum | rpo | missed | replication=strict
+			replication=quorum&rpo=seconds | rpo | missed | replication=strict
 			replication=quorum&rpo=minutes | rpo | met | ''
-			hosts=one&backups=none | availability | missed | backups=host
-			hosts=one | host-failures | missed | hosts=two
-			hosts=one&criticality=internal | rto | not-covered | hosts=two
+			hosts=one&backups=none | availability | consequence | backups=host
+			hosts=one&host-failures=one | host-failures | missed | hosts=two
+			hosts=one&criticality=internal&rto=hour | rto | not-covered | hosts=two
 			availability=99.99 | availability | missed | team=dba-on-call
 			rto=30s | rto | missed | rto=45s
-			sites=two&hosts=three | hosts | missed | second-site=one
+			sites=two&hosts=three | hosts | missed | ''
 			network=routed&hosts=three | hosts | met | ''
-			network=routed&hosts=three | drivers | not-covered | hosts=five
-			platform=rhel-9&existing-data=same | existing-data | not-covered | platform=debian-13
-			platform=rhel-9&sites=two | sites | missed | platform=debian-13
+			network=routed&hosts=three&drivers=single-host | drivers | not-covered | hosts=five
+			platform=rhel-9&existing-data=same | existing-data | not-covered | ''
+			platform=rhel-9&sites=two | sites | missed | ''
 			routing=pooling&pooler=none | routing | not-covered | pooler=session
 			""")
 	void aVerdictComesWithTheSmallestChange(String query, String question, String status, String change) {
@@ -118,7 +118,8 @@ class RequirementsTests {
 			"read-scaling=now, max_standby_streaming_delay, -1, rto", "rpo=zero, synchronous_commit, local, rpo",
 			"rpo=minutes, fsync, off, rpo" })
 	void anOwnSettingThatMissesATargetIsAcceptedAndNamed(String query, String name, String value, String question) {
-		Recommendation advice = wizard(query, Map.of("postgresqlSettings", Map.of(name, value)));
+		Recommendation advice = wizard(query + "&rto=60s&read-age=seconds",
+				Map.of("postgresqlSettings", Map.of(name, value)));
 		Requirement verdict = verdict(advice, question);
 		assertThat(verdict.missed()).isTrue();
 		assertThat(advice.explanation().remedy(verdict).orElseThrow().inYaml()).contains(name);
@@ -211,10 +212,10 @@ class RequirementsTests {
 	}
 
 	@Test
-	void aRemedyThatRaisesTheHostLimitSaysSo() {
+	void aHigherLimitForTheSameClusterIsNoOffer() {
 		Recommendation advice = wizard("sites=two&hosts=three", Map.of());
 		assertThat(advice.explanation().remedy(verdict(advice, "hosts")).orElseThrow().inYaml())
-			.contains("The second site's hosts come on top of your limit.");
+			.contains("The cluster stays the same.");
 	}
 
 }

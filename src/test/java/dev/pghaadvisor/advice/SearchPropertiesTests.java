@@ -1,6 +1,7 @@
 package dev.pghaadvisor.advice;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,11 @@ import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import dev.pghaadvisor.advice.layout.Standing;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.Survival;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -17,9 +23,6 @@ import dev.pghaadvisor.plan.settings.Watchdog;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Exhaustive;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,13 +63,50 @@ class SearchPropertiesTests {
 	private static boolean meetsMore(Trial other, Trial chosen, Map<String, String> asked) {
 		boolean stops = "continue".equals(asked.get("without-standby")) && other.sketch().synchronous().strict()
 				&& !chosen.sketch().synchronous().strict();
-		return !stops && chosen.unmet().containsAll(other.unmet()) && other.unmet().size() < chosen.unmet().size();
+		List<String> unmet = withoutSeconds(chosen.unmet(), chosen, other);
+		List<String> others = withoutSeconds(other.unmet(), chosen, other);
+		return !stops && unmet.containsAll(others) && others.size() < unmet.size();
+	}
+
+	/** A less durable cluster that only saves seconds is offered, and never chosen. */
+	private static List<String> withoutSeconds(List<String> questions, Trial chosen, Trial other) {
+		boolean offered = other.isLessDurableThan(chosen) && !chosen.assessment().outage().unbounded();
+		return questions.stream().filter((question) -> !(offered && question.equals("rto"))).toList();
+	}
+
+	/** Strict mode on two hosts also misses the outage, for the same reason. */
+	private static boolean missesMore(Trial fewer, Trial more) {
+		boolean twice = !more.nodes().single() && more.missed().containsAll(List.of("hosts", "rto", "host-failures"));
+		return withoutSeconds(more.missed(), more, fewer).size()
+				- (twice ? 1 : 0) > withoutSeconds(fewer.missed(), more, fewer).size();
+	}
+
+	@Test
+	void bothOrdersAgreeOnAStrictlyBetterCluster() {
+		List<Trial> trials = cases().limit(CASES / 2).flatMap((asked) -> trial(asked).stream()).toList();
+		assertThat(trials.stream()
+			.flatMap((better) -> trials.stream()
+				.filter((worse) -> better.unmet().equals(better.missed().stream().sorted().toList())
+						&& worse.missed().containsAll(better.missed()) && worse.missed().size() > better.missed().size()
+						&& !better.isLessDurableThan(worse))
+				.map((worse) -> !Standing.isPreferred(worse, better) && Arrays
+					.compare(Standing.ofVerdicts(better.statuses()), Standing.ofVerdicts(worse.statuses())) < 0)))
+			.containsOnly(true);
+	}
+
+	@Test
+	void noMixOfTheDecidingAnswersWeakensAClusterForAShorterOutage() {
+		Stream<Map<String, String>> all = Stream.of(Map.of("derive", "all"));
+		for (String question : List.of("hosts", "sites", "etcd", "load-balancer")) {
+			all = all.flatMap((asked) -> each(asked, question));
+		}
+		all.forEach((asked) -> steps(asked, "rto", (lax, strict) -> strict.isLessDurableThan(lax)));
+		assertThat(this.wrong).isEmpty();
 	}
 
 	@Test
 	void allowingMoreHostsNeverMissesMore() {
-		cases()
-			.forEach((asked) -> steps(asked, "hosts", (fewer, more) -> more.missed().size() > fewer.missed().size()));
+		cases().forEach((asked) -> steps(asked, "hosts", SearchPropertiesTests::missesMore));
 		assertThat(this.wrong).isEmpty();
 	}
 
@@ -77,8 +117,7 @@ class SearchPropertiesTests {
 			"rto=hour&rpo=zero&without-standby=stop&sites=two&second-site=three",
 			"without-standby=stop&reporting=replica&sites=two-and-witness" })
 	void norDoesItWhereOneNeedCostsAnother(String query) {
-		steps(Recommendations.answers("derive=all&" + query), "hosts",
-				(fewer, more) -> more.missed().size() > fewer.missed().size());
+		steps(Recommendations.answers("derive=all&" + query), "hosts", SearchPropertiesTests::missesMore);
 		assertThat(this.wrong).isEmpty();
 	}
 
@@ -140,7 +179,7 @@ class SearchPropertiesTests {
 	}
 
 	private static Stream<Map<String, String>> cases() {
-		Random random = new Random(20261228);
+		Random random = SeededAnswers.random(20261228);
 		return Stream.generate(() -> SeededAnswers.next(random)).limit(CASES);
 	}
 

@@ -10,6 +10,11 @@ public final class SeededAnswers {
 	private SeededAnswers() {
 	}
 
+	/** Tests take other cases with {@code -Dproperties.seed=N}. */
+	public static Random random(long usualSeed) {
+		return new Random(Long.getLong("properties.seed", usualSeed));
+	}
+
 	/** Leaves out most answers, as people do. */
 	public static Map<String, String> next(Random random) {
 		Map<String, String> answers = new TreeMap<>(Map.of("derive", (random.nextInt(4) > 0) ? "all" : "none"));

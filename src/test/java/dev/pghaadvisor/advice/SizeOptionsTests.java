@@ -68,8 +68,9 @@ class SizeOptionsTests {
 		assertThat(sizes(Map.of("hosts", "three"))).containsExactly("simple-2w", "simple-3", "full-3");
 		assertThat(sizes(Map.of("hosts", "two-and-witness"))).containsExactly("simple-2w", "full-2w");
 		assertThat(sizes(Map.of("routing", "advanced"))).containsExactly("full-3", "full-5", "full-8");
-		assertThat(sizes(Map.of("host-failures", "two"))).containsExactly("simple-4w", "full-4w", "simple-6",
-				"full-4db_haproxy-3etcd", "full-4db_etcd-1etcd-3haproxy");
+		assertThat(sizes(Map.of("host-failures", "two"))).containsExactly("simple-4w", "full-3db_etcd_haproxy-2etcd",
+				"full-4w", "simple-6", "full-3db_haproxy-3etcd", "full-3db_etcd-2etcd-3haproxy",
+				"full-3db-3etcd-3haproxy");
 		assertThat(sizes(Map.of("hosts", "two", "host-failures", "two"))).isEmpty();
 	}
 

@@ -67,7 +67,7 @@ class SizingTests {
 		Recommendation built = ADVISOR.consult(INTERNAL, Map.of());
 		Map<String, Object> saved = new HashMap<>(plan(built).record());
 		assertThat(saved).containsEntry("design", "simple").containsEntry("size", "simple-3");
-		Map<String, String> demanding = Map.of("read-scaling", "now", "availability", "99.99");
+		Map<String, String> demanding = Map.of("read-scaling", "now", "layers", "separate");
 		Recommendation later = ADVISOR.consult(demanding, saved);
 		assertThat(plan(later).shape()).isEqualTo(plan(built).shape());
 		assertThat(later.warnings().get(0).message()).isEqualTo("The files keep the simple design on 3 hosts.");

@@ -22,10 +22,12 @@ public enum Persona {
 	MONITORING("debian-13-simple-3", Map.of("criticality", "internal")),
 
 	/** A shop whose catalogue is read from replicas. */
-	SHOP("debian-13-full-8", Map.of("read-scaling", "now", "availability", "99.99")),
+	SHOP("debian-13-full-8", Map.of("read-scaling", "now", "availability", "99.99", "layers", "separate")),
 
 	/** A publisher with five hosts. */
-	PUBLISHER("debian-13-full-5", Map.of("read-scaling", "now", "criticality", "revenue", "hosts", "five")),
+	PUBLISHER("debian-13-full-5",
+			Map.of("read-scaling", "now", "criticality", "revenue", "hosts", "five", "failover-errors",
+					"not-tolerated")),
 
 	/** A branch office with three hosts. */
 	BRANCH_OFFICE("debian-13-full-3", Map.of("read-scaling", "now", "hosts", "three")),
@@ -51,7 +53,7 @@ public enum Persona {
 	KIOSK("debian-13-full-2w", Map.of("read-scaling", "now", "hosts", "two-and-witness")),
 
 	/** Devices that write all day and retry failed writes. */
-	TELEMETRY("debian-13-simple-6", Map.of("criticality", "internal", "write-load", "heavy")),
+	TELEMETRY("debian-13-simple-6", Map.of("criticality", "internal", "write-load", "heavy", "layers", "separate")),
 
 	/** A bank with three data centres. */
 	BANK("debian-13-simple-3-three-sites", Map.of("criticality", "internal", "sites", "three")),
@@ -68,7 +70,8 @@ public enum Persona {
 					"extensions", "preloaded")),
 
 	/** A booking system on Debian 12 that reads from replicas. */
-	BOOKING("debian-12-full-8", Map.of("read-scaling", "now", "availability", "99.99", "platform", "debian-12")),
+	BOOKING("debian-12-full-8",
+			Map.of("read-scaling", "now", "availability", "99.99", "layers", "separate", "platform", "debian-12")),
 
 	/** A team that is testing the next Debian release. */
 	PILOT("debian-14-simple-3", Map.of("criticality", "internal", "platform", "debian-14")),
@@ -86,8 +89,8 @@ public enum Persona {
 
 	/** A shop with a pooler, a backup host and monitoring. */
 	MARKETPLACE("debian-13-full-8-transaction-host-monitored",
-			Map.of("read-scaling", "now", "availability", "99.99", "pooler", "transaction", "backups", "host",
-					"monitoring", "prometheus")),
+			Map.of("read-scaling", "now", "availability", "99.99", "layers", "separate", "pooler", "transaction",
+					"backups", "host", "monitoring", "prometheus")),
 
 	/** A club with one server, a pooler, a backup host and monitoring. */
 	CLUB("debian-13-simple-1-transaction-host-monitored",

@@ -39,8 +39,8 @@ class SmallZipTests {
 
 	private static final ReportWriter WRITER = new ReportWriter(ADVISOR);
 
-	private static final Pattern FILE = Pattern
-		.compile("[\\w.-]*\\w[.](yml|md|py|sh|sql|json|toml|nft|ini|cfg)\\b|\\bpg-ha-[a-z-]+[a-z]|\\bhactl\\b");
+	private static final Pattern FILE = Pattern.compile(
+			"[\\w.-]*\\w[.](yml|md|py|sh|sql|json|toml|nft|ini|cfg)\\b|\\bpg-ha-(?!ca[.]crt)[a-z-]+[a-z]|\\bhactl\\b");
 
 	/**
 	 * Patroni's sources, a name in the user's own dnf setup, and a script of

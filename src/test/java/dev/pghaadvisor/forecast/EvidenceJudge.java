@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
@@ -91,7 +91,7 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 			answers.keySet().removeAll(List.of("rto", "rpo"));
 		}
 		answers.putAll(this.evidence.answers());
-		return new Advisor(BOOK, Measurements.of(Map.of())).consult(answers, Map.of()).plan();
+		return Recommendations.recorded(answers, this.evidence.shape().nodes());
 	}
 
 	private String key(Evidence.Drill drill) {

@@ -50,7 +50,7 @@ class AdviceHoldsTests {
 	private static final List<String> LAYOUTS = List.of("", ",", ",,", ",,,", ",,,,",
 			"postgresql etcd,postgresql etcd,etcd", "postgresql etcd haproxy,postgresql etcd haproxy,postgresql etcd");
 
-	private final Random random = new Random(20261230);
+	private final Random random = SeededAnswers.random(20261230);
 
 	@Test
 	void noWarningDeniesAMetVerdict() {
@@ -134,7 +134,7 @@ class AdviceHoldsTests {
 		return Stream
 			.of(view.warnings().stream().map(ReportView.Notice::fix),
 					view.decision().requirements().stream().map(Decision.Verdict::fix),
-					Stream.ofNullable(view.decision().fewerHosts()).map(Decision.FewerHosts::fix))
+					Stream.ofNullable(view.decision().layers()).map(Decision.Layers::fix))
 			.flatMap((some) -> some)
 			.filter(Objects::nonNull);
 	}

@@ -71,7 +71,7 @@ class BriefTests {
 	@Test
 	void aFailedLeaderCostsAVoteOnlyIfItRunsEtcd() {
 		assertThat(brief(Map.of()).drawing().votesLeft()).isEqualTo(2);
-		Drawing dedicated = brief(Map.of("availability", "99.99")).drawing();
+		Drawing dedicated = brief(Map.of("layers", "separate")).drawing();
 		assertThat(dedicated.votesLeft()).isEqualTo(dedicated.votes());
 	}
 

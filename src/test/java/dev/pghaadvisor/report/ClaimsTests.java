@@ -152,14 +152,16 @@ class ClaimsTests {
 		assertThat(SEEDED).allSatisfy((one) -> {
 			Availability year = one.assessment().availability();
 			Report view = WRITER.sections(one);
+			boolean scored = year.fits() || one.advice().answers().isAsked("availability");
 			assertThat(view.availability().percent()).isEqualTo(year.percent());
 			assertThat(view.tiles()).extracting(ReportView.Tile::value).contains(year.percent() + "%");
 			assertThat(view.sizes()).filteredOn(ReportView.Size::recommended)
 				.extracting(ReportView.Size::availability)
 				.containsExactly(year.percent() + "%");
-			assertThat(view.decision().kept("availability")).isEqualTo((year.budgetSeconds() > 0) ? year.fits() : null);
+			assertThat(view.decision().kept("availability"))
+				.isEqualTo((year.budgetSeconds() > 0 && scored) ? year.fits() : null);
 			assertThat(view.warnings()).filteredOn((warning) -> warning.rule().equals("availability-not-met"))
-				.hasSize(year.fits() ? 0 : 1)
+				.hasSize((year.fits() || !scored) ? 0 : 1)
 				.allMatch((warning) -> warning.headline().arguments().get(0).equals(Double.valueOf(year.percent())));
 		});
 	}
@@ -217,9 +219,9 @@ class ClaimsTests {
 			.allSatisfy(
 					(one) -> assertThat(one.explanation().otherDesign().orElseThrow().shape().nodes().withoutProxies())
 						.isEqualTo(one.plan().shape().nodes().withoutProxies()));
-		String query = "criticality=revenue&availability=99.99";
-		assertThat(view(query, Map.of()).sides()).extracting(ReportView.Side::hosts).containsExactly(5, 3);
-		assertThat(view(query, Map.of("design", "simple")).sides().get(0).hosts()).isEqualTo(3);
+		String query = "criticality=revenue&layers=separate";
+		assertThat(view(query, Map.of()).sides()).extracting(ReportView.Side::hosts).containsExactly(8, 6);
+		assertThat(view(query, Map.of("design", "simple")).sides().get(0).hosts()).isEqualTo(6);
 	}
 
 	@Test

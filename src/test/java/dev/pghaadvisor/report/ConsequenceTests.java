@@ -32,8 +32,10 @@ class ConsequenceTests {
 
 	@Test
 	void listsTheEffectsOfADesignChange() {
-		Consequence consequence = consequence(Recommendations.MONITORING, "availability", "99.99");
-		assertThat(consequence.asked()).isEqualTo("What availability have you promised? “99.99%” instead of “99.9%”");
+		Consequence consequence = of(Recommendations.MONITORING, Map.of("criticality", "internal", "failover-errors",
+				"tolerated", "layers", "separate", "availability", "99.99"));
+		assertThat(consequence(Recommendations.MONITORING, "availability", "99.99").asked())
+			.isEqualTo("What availability have you promised? “99.99%” instead of “99.9%”");
 		assertThat(consequence.effect()).isEqualTo("led to the full design instead of the simple one.");
 		assertThat(consequence.parts())
 			.startsWith("3 → 8 hosts", "HAProxy is added", "worst-case write outage 47 → 42\u00a0s",
@@ -53,7 +55,7 @@ class ConsequenceTests {
 	@Test
 	void revertingAnAnswerReportsTheOppositeEffects() {
 		Map<String, String> full = Map.of("criticality", "internal", "failover-errors", "tolerated", "availability",
-				"99.99");
+				"99.99", "layers", "separate");
 		Consequence back = of(full, Recommendations.MONITORING);
 		assertThat(back.effect()).isEqualTo("led to the simple design instead of the full one.");
 		assertThat(back.parts()).startsWith("8 → 3 hosts", "no HAProxy").contains("1 reason fewer");
@@ -80,7 +82,7 @@ class ConsequenceTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "five", "three" })
 	void reportsThatEtcdMovesToTheDatabaseHosts(String hosts) {
-		Map<String, String> eight = Map.of("availability", "99.99");
+		Map<String, String> eight = Map.of("layers", "separate");
 		Map<String, String> fewer = new HashMap<>(eight);
 		fewer.put("hosts", hosts);
 		assertThat(of(eight, fewer).parts().toString()).contains("8 → ", "etcd moves onto the database hosts");
@@ -104,7 +106,7 @@ class ConsequenceTests {
 	void showsTheDesignThatAnAnswerUnblocks() {
 		assertThat(consequence(Map.of("platform", "kubernetes"), "platform", "debian-13").effect())
 			.isEqualTo("made the full design possible, with 3 hosts.");
-		assertThat(of(Map.of("hosts", "two", "host-failures", "two"), Map.of("availability", "99.99")).effect())
+		assertThat(of(Map.of("hosts", "two", "host-failures", "two"), Map.of("layers", "separate")).effect())
 			.isEqualTo("made the full design possible, with 8 hosts.");
 	}
 
@@ -137,7 +139,7 @@ class ConsequenceTests {
 		assertThat(of(Map.of(), Map.of("rto", "30s", "storage", "nvme")).asked())
 			.isEqualTo("How long can writes be down after a host fails? “30 seconds” instead of “60 seconds” and "
 					+ "What storage do the database hosts have? “NVMe” instead of “SSD”");
-		assertThat(of(Map.of(), Recommendations.SHOP).asked()).isEqualTo("4 changed answers");
+		assertThat(of(Map.of(), Recommendations.SHOP).asked()).isEqualTo("5 changed answers");
 	}
 
 	@Test

@@ -157,7 +157,8 @@ class DocumentsTests {
 						List.of(Message.plain(HOSTILE)), null, List.of(Message.plain(HOSTILE)),
 						new HaproxyAnswer(true, Message.plain(HOSTILE), Message.plain(HOSTILE),
 								List.of(new HaproxyAnswer.Flip(Message.plain(HOSTILE), Map.of())),
-								Message.plain(HOSTILE))),
+								Message.plain(HOSTILE)),
+						null),
 				null, view.replay(), new ClientSettings(List.of(Message.plain(HOSTILE)), List
 					.of(new ClientSettings.Driver(HOSTILE, Message.plain(HOSTILE), HOSTILE, Message.plain(HOSTILE)))));
 	}

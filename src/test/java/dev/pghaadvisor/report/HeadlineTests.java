@@ -8,12 +8,15 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Test;
+
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.bundle.Pairwise;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.OutageBound;
+import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Named;
@@ -22,7 +25,6 @@ import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.Situation;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.text.Message;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -71,9 +73,12 @@ class HeadlineTests {
 					: number(one.plan().postgres().value("max_standby_streaming_delay"), "(\\d+)");
 			assertThat((double) bound).isGreaterThanOrEqualTo(Forecasts.leaderFailure(one.forecasts()).worst()
 					+ Forecasts.POOL_BACK_OFF + queries - OutageBound.of(one.plan(), one.forecasts()).commitSeconds());
-			boolean kept = bound <= number(tile.wish(), "Limit: (\\d+) s");
-			assertThat(tile.kept()).isEqualTo(kept);
-			assertThat(rules(one).contains("rto-not-met")).isEqualTo(!kept);
+			int limit = Shortfalls.allowedOutage(one.advice().answers());
+			boolean kept = bound <= limit;
+			boolean scored = kept || one.advice().answers().isAsked("rto");
+			assertThat(tile.wish().contains("Limit: " + limit + " s")).isEqualTo(scored);
+			assertThat(tile.kept()).isEqualTo(scored ? kept : null);
+			assertThat(rules(one).contains("rto-not-met")).isEqualTo(scored && !kept);
 			assertThat(one.summary().outage()).startsWith(bound + "\u00a0");
 			assertThat(view.comparison().get(0).cells().get(0)).endsWith("at most " + bound + " s");
 			assertThat(view.sizes()).filteredOn(ReportView.Size::recommended)

@@ -79,7 +79,7 @@ class KeyResultsTests {
 	void theOutageFigureIncludesPoolsAndQueriesOnReplicas() {
 		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).note())
 			.startsWith("At most 75 s, if the replicas keep up.");
-		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0))
+		assertThat(view(Map.of("read-scaling", "now", "rto", "60s")).tiles().get(0))
 			.extracting(ReportView.Tile::value, ReportView.Tile::kept)
 			.containsExactly("about 28 s", false);
 		assertThat(view(Map.of()).tiles().get(0)).extracting(ReportView.Tile::value, ReportView.Tile::kept)
@@ -88,7 +88,9 @@ class KeyResultsTests {
 
 	@Test
 	void strictModeOnTwoHostsDoesNotPromiseAFailoverTime() {
-		assertThat(view(Map.of("rpo", "zero", "without-standby", "stop", "hosts", "two-and-witness")).tiles().get(0))
+		assertThat(
+				view(Map.of("rpo", "zero", "without-standby", "stop", "hosts", "two-and-witness", "rto", "60s")).tiles()
+					.get(0))
 			.extracting(ReportView.Tile::value, ReportView.Tile::kept)
 			.containsExactly("until the host is back", false);
 	}

@@ -25,11 +25,11 @@ class RecommendedClusterTests {
 			hosts=two&platform=rhel-9&monitoring=none | full-2w | 3 | backups=witness
 			hosts=two&rto=hour&backups=own | simple-1 | 2 | watchdog=none
 			criticality=internal&sites=two&hosts=three | simple-1 | 3 | hosts=two
-			criticality=mission-critical&platform=debian-12 | full-5 | 6 | replication=sync
+			criticality=mission-critical&platform=debian-12 | full-3 | 4 | replication=sync
 			criticality=mission-critical&sites=two-and-witness | full-4w | 6 | replication=strict
 			criticality=internal&availability=99.99&team=dba-on-call | full-3 | 4 | replication=by-need
 			criticality=internal&host-failures=two | simple-3db_etcd-2etcd | 5 | backups=witness
-			write-load=heavy | full-3db_haproxy-3etcd | 7 | replication=strict
+			write-load=heavy | full-3 | 4 | replication=strict
 			without-standby=continue | full-3 | 4 | replication=sync
 			read-scaling=now&work=mixed | full-3 | 4 | read-age=reports
 			read-scaling=now&reporting=replica | full-3 | 4 | read-fallback=leader
@@ -83,11 +83,9 @@ class RecommendedClusterTests {
 	}
 
 	@Test
-	void aFourthDatabaseHostHasAReasonAndAnAlternative() {
+	void aFourthDatabaseHostHasAReason() {
 		Decision decision = view(consult("host-failures=two&hosts=five", Map.of())).decision();
 		assertThat(decision.sizing().toString()).contains("The fourth database host", "five members");
-		assertThat(consult(decision.fewerHosts().fix().query(), Map.of()).plan().shape().nodes().databases())
-			.isEqualTo(3);
 	}
 
 	@Test

@@ -13,11 +13,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SidesTests {
 
 	@ParameterizedTest
-	@CsvSource({ "three, 3, 3, etcd on the same 3 hosts", "five, 3, 5, etcd on the same 3 hosts",
+	@CsvSource({ "three, 3, 3, etcd on the same 3 hosts", "five, 3, 3, etcd on the same 3 hosts",
 			"eight-or-more, 6, 8, etcd on 3 dedicated hosts" })
 	void drawsTheAlternativeDesignOnTheAvailableHosts(String hosts, int own, int other, String etcd) {
 		Recommendation recommendation = Recommendations.ADVISOR.consult(Map.of("criticality", "internal",
-				"failover-errors", "tolerated", "load-balancer", "existing", "availability", "99.99", "hosts", hosts),
+				"failover-errors", "tolerated", "load-balancer", "existing", "layers", "separate", "hosts", hosts),
 				Map.of());
 		assertThat(Sides.of(recommendation)).extracting(ReportView.Side::hosts).containsExactly(own, other);
 		assertThat(Sides.of(recommendation).get(1).parts()).contains(etcd);

@@ -128,11 +128,11 @@ class StandbyAndSizeTests {
 	void hostsThatBuyNothingAreDroppedOrNamed() {
 		assertThat(consult("criticality=internal&workload=small&availability=99.99", Map.of()).plan().hosts())
 			.hasSize(3);
-		assertThat(view("criticality=revenue").decision().fewerHosts().remedy().answers())
-			.isEqualTo(Map.of("hosts", "three"));
-		assertThat(view("write-load=heavy").decision().fewerHosts().line()).contains("etcd shares its disks");
-		assertThat(view("").decision().fewerHosts()).isNull();
-		assertThat(view("network=routed").decision().fewerHosts()).isNull();
+		assertThat(view("criticality=revenue").decision().layers().line()).contains("layers: separate",
+				"9 machines instead of 4");
+		assertThat(view("network=routed").decision().layers().line()).contains("etcd neither")
+			.doesNotContain("HAProxy");
+		assertThat(view("hosts=three").decision().layers()).isNull();
 	}
 
 	@Test

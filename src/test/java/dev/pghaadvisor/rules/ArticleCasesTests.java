@@ -67,11 +67,11 @@ class ArticleCasesTests {
 	}
 
 	@Test
-	void toleratingTwoFailuresPutsEtcdOnDedicatedHostsInBothDesigns() {
+	void toleratingTwoFailuresTakesFiveEtcdMembersInBothDesigns() {
 		assertThat(advise(Map.of("criticality", "internal", "host-failures", "two")).settings().asMap())
-			.containsEntry("footprint", "simple-6");
+			.containsEntry("footprint", "simple-4w");
 		assertThat(advise(Map.of("host-failures", "two", "read-scaling", "now")).settings().asMap())
-			.containsEntry("footprint", "full-8");
+			.containsEntry("footprint", "full-4w");
 	}
 
 	@Test

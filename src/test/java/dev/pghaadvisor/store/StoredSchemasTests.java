@@ -65,7 +65,7 @@ class StoredSchemasTests {
 
 	/** A report keeps its text, even if fields were added later. */
 	@ParameterizedTest
-	@ValueSource(strings = { "3", "4", "5", "6", "7", "8", "9", "10", "11", "12", "13", "14" })
+	@ValueSource(strings = { "3", "4", "5", "6", "7", "8", "9", "10", "11", "12", "13", "14", "15" })
 	void laterSchemasAreReadAndShown(String schema) {
 		ReportView view = stored(schema).view();
 		assertThat(view.schema()).isEqualTo(Integer.parseInt(schema));

@@ -38,7 +38,7 @@ class DraftIT extends BrowserTest {
 		Collections.shuffle(edits, random);
 		Page page = open(desktop().setJavaScriptEnabled(seed % 2 == 0));
 		page.onRequest((request) -> assertThat(request.url()).doesNotContain(subnet, "vm1"));
-		page.navigate("/advice?derive=all");
+		page.navigate("/advice?derive=all&availability=99.95");
 		for (Consumer<Page> edit : edits) {
 			edit.accept(page);
 			page.locator("#get-files").waitFor();

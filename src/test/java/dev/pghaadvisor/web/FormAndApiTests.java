@@ -65,7 +65,7 @@ class FormAndApiTests {
 
 	private String fromApi(Map<String, String> answers, int hosts, boolean apart) throws IOException {
 		Map<String, Object> inventory = new HashMap<>(fields());
-		inventory.put("hosts", hosts(hosts, apart));
+		inventory.putAll(Map.of("hosts", hosts(hosts, apart), "design", "recommended"));
 		return answersFile(this.mvc.post()
 			.uri("/api/v1/bundle.zip")
 			.contentType(MediaType.APPLICATION_JSON)

@@ -44,7 +44,7 @@ class ReadingIT extends BrowserTest {
 		cases.forEach((name, answers) -> {
 			page.navigate(GivenAnswers.link("/advice", answers));
 			words.put(name, WORD.matcher(page.innerText("body")).results().count());
-			limits.put(name, (page.locator("#requirements .missed").count() > 0) ? 450L : 375L);
+			limits.put(name, (page.locator("#requirements :is(.missed, .consequence)").count() > 0) ? 450L : 375L);
 			assertThat(page.locator(".next > :not(small)").allInnerTexts()).isIn(List.of("Get the files", "Share"),
 					List.of("Share"));
 		});

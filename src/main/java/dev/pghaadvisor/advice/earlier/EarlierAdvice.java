@@ -83,8 +83,8 @@ final class EarlierAdvice {
 	}
 
 	/**
-	 * Earlier releases suggested no write load, and across three sites quorum commit only
-	 * for zero loss.
+	 * Earlier releases suggested no write load or second site, and across three sites
+	 * quorum commit only for zero loss.
 	 */
 	static Intent keepSuggestions(Intent intent) {
 		Answers answers = intent.answers();
@@ -94,7 +94,7 @@ final class EarlierAdvice {
 			.stream()
 			.filter((answer) -> answer.source() == AnswerSource.DERIVED)
 			.map(Answer::question)
-			.filter((question) -> question.id().equals("write-load")
+			.filter((question) -> question.id().matches("write-load|second-site")
 
 					|| across && question.id().equals("replication"))
 			.collect(Collectors.toMap(Question::id, Question::defaultOption));

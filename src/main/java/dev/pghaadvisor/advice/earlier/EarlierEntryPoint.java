@@ -63,7 +63,7 @@ record EarlierEntryPoint(Map<String, String> answer, String key) {
 					: null;
 		}
 		else if ("routed".equals(options.get("network"))) {
-			Shape shape = Shape.of(today);
+			Shape shape = Shape.of(today).with(EarlierSizes.routed(today));
 			boolean roles = hosts.stream()
 				.anyMatch((host) -> host instanceof Map<?, ?> map && map.containsKey("roles"));
 			boolean fits = hosts.isEmpty()

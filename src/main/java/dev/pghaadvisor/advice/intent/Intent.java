@@ -70,11 +70,13 @@ public record Intent(Answers answers, AskedLayout layout, Map<String, Object> fi
 			.toList();
 		boolean saysFull = fields.get(Built.DESIGN) instanceof String text
 				&& text.strip().equalsIgnoreCase(Design.FULL.id());
+		boolean wantsAdvice = Built.asksForDesign(fields) && (saysFull || Built.chosen(fields).isEmpty());
 		// A running cluster keeps the hardware that its files were tuned for.
 		boolean suggests = answers.derive() != Derive.NONE && !Built.isIn(fields);
-		return new Intent(StatedSize.answering(answers, fields), new AskedLayout(hosts, stated.existingEtcd(),
-				Built.read(fields), new DesignWish(Built.chosen(fields), false), saysFull), fields, suggests, Set.of(),
-				List.of());
+		return new Intent(StatedSize.answering(answers, fields),
+				new AskedLayout(hosts, stated.existingEtcd(), Built.read(fields),
+						new DesignWish(Built.chosen(fields), false), saysFull, wantsAdvice),
+				fields, suggests, Set.of(), List.of());
 	}
 
 	private static String label(Object host) {

@@ -1,19 +1,17 @@
 package dev.pghaadvisor.advice.layout;
 
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.intent.AskedLayout;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
@@ -25,15 +23,14 @@ public final class Candidates {
 	/** Stands for a rule's id if the search chose the size. */
 	public static final String RULE = "size-meets-more-requirements";
 
-	private static final Nodes ETCD_APART = Footprint.SIMPLE_6.nodes();
-
 	/**
 	 * The databases and their etcd, each without HAProxy, with it, and with two or three
 	 * hosts for it. Smallest first.
 	 */
 	public static final List<Nodes> ALL = Stream
 		.of(Footprint.SIMPLE_2W.nodes(), Footprint.SIMPLE_3.nodes(), Footprint.SIMPLE_3.nodes().plus(2, Role.ETCD),
-				Footprint.SIMPLE_4W.nodes(), ETCD_APART, Nodes.of(4, Role.POSTGRESQL).plus(3, Role.ETCD))
+				Footprint.SIMPLE_4W.nodes(), Footprint.SIMPLE_6.nodes(),
+				Nodes.of(4, Role.POSTGRESQL).plus(3, Role.ETCD))
 		.flatMap((nodes) -> Stream.of(nodes, nodes.withProxies(0), nodes.withProxies(2), nodes.withProxies(3)))
 		.sorted(Comparator.comparing(Nodes::hosts).thenComparing(Nodes::databases))
 		.toList();
@@ -68,43 +65,47 @@ public final class Candidates {
 				&& advice.settings().value(ClientAccess.CHOICE) == ClientAccess.KEEPALIVED;
 	}
 
-	/** The layouts for a new cluster, which has a design. */
-	static Stream<Nodes> of(RuleBook book, Advice advice, AskedLayout asked) {
-		Answers answers = advice.answers();
-		Nodes usual = advice.settings().value(Footprint.CHOICE).nodes();
-		HostsAvailable limit = answers.get(HostsAvailable.CHOICE);
-		if (usual.single() || asked.wish().kept() || limit.compareTo(HostsAvailable.THREE) < 0) {
-			return Stream.of(usual);
+	/** A new cluster's layouts. Those that keep apart what the rules do come first. */
+	public static Stream<Nodes> of(RuleBook book, Advice advice) {
+		if (advice.design() == null) {
+			return Stream.empty();
 		}
-		boolean open = answers.derive() == Derive.ALL;
-		Nodes apart = (open && usual.hosts() > HostsAvailable.THREE.most()) ? keptApart(book, answers, usual.design())
-				: usual;
-		Nodes first = (open && !paysForEveryLayer(answers)) ? apart : usual;
-		return Stream.concat(Stream.of(first), within(answers, usual.design(), limit.most()))
+		Answers answers = advice.answers();
+		Nodes ruled = advice.settings().value(Footprint.CHOICE).nodes();
+		HostsAvailable limit = answers.get(HostsAvailable.CHOICE);
+		if (ruled.single() || limit.compareTo(HostsAvailable.THREE) < 0) {
+			return Stream.of(ruled);
+		}
+		Nodes least = ruled.hasWitness() ? least(book, answers, ruled) : ruled;
+		return Stream
+			.concat(answers.is("sites", "two-and-witness") ? Stream.empty() : Stream.of(least),
+					within(answers, ruled.design(), limit.most()))
 			.distinct()
-			.filter((nodes) -> open || nodes.preset().isPresent())
 			.sorted(Comparator.comparing((Nodes nodes) -> answers.is("host-failures", "two") && !nodes.survivesTwo())
-				.thenComparing((nodes) -> open && nodes.etcdOnDatabaseHosts() && !apart.etcdOnDatabaseHosts()));
+				.thenComparing((nodes) -> nodes.etcdOnDatabaseHosts() && !least.etcdOnDatabaseHosts())
+				.thenComparing((nodes) -> nodes.dedicated(Role.HAPROXY) < least.dedicated(Role.HAPROXY)));
 	}
 
-	/** The rules' size for the load alone. The search finds out what the targets need. */
-	private static Nodes keptApart(RuleBook book, Answers answers, Design design) {
-		Map<String, String> load = new HashMap<>(Map.of("availability", "99.9", "host-failures", "one"));
-		load.entrySet().removeIf((one) -> !answers.questionnaire().offers(one.getKey(), one.getValue()));
-		Footprint size = Footprint.CHOICE.read(book.size(answers, load, design));
-		// etcd's own hosts are no reason for HAProxy's.
-		load.put("hosts", "five");
-		return (size == Footprint.FULL_8 && book.size(answers, load, design).equals(Footprint.FULL_3.id()))
-				? ETCD_APART.withProxies(0) : size.nodes();
+	/** The rules' size without the needs that only the search can size. */
+	private static Nodes least(RuleBook book, Answers answers, Nodes ruled) {
+		Map<String, String> plain = Map.of("host-failures", "one", "reporting", "none", "sites",
+				answers.is("sites", "two-and-witness") ? "three" : answers.options().getOrDefault("sites", ""));
+		Nodes size = Footprint.CHOICE.read(book.size(answers, plain, ruled.design())).nodes();
+		return (size.design() == ruled.design()) ? size : ruled;
 	}
 
 	/**
-	 * The article gives a strict SLA eight hosts, and calls them excessive for lower
-	 * stakes.
+	 * The layout that uses most of these hosts, and keeps the advised entry point if it
+	 * can.
 	 */
-	private static boolean paysForEveryLayer(Answers answers) {
-		return answers.is("availability", "99.99", "99.999") && (answers.is("criticality", "mission-critical")
-				|| answers.is("criticality", "revenue") && answers.is("team", "dba-on-call"));
+	public static Optional<Nodes> forHosts(Advice ruled, Design design, Nodes advised, int hosts) {
+		return Stream
+			.concat(Stream.of(advised).filter((nodes) -> nodes.design() == design && nodes.hosts() <= hosts),
+					within(ruled.answers(), design, hosts))
+			.min(Comparator.comparing((Nodes nodes) -> lacksSubnet(nodes, ruled) && !lacksSubnet(advised, ruled))
+				.thenComparing((nodes) -> -nodes.hosts())
+				.thenComparing((nodes) -> ruled.answers().is("host-failures", "two") && !nodes.survivesTwo())
+				.thenComparing((nodes) -> nodes.databases() != advised.databases()));
 	}
 
 }

@@ -1,19 +1,24 @@
 package dev.pghaadvisor.advice.layout;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
+import dev.pghaadvisor.advice.intent.AskedLayout;
 import dev.pghaadvisor.advice.intent.DesignWish;
 import dev.pghaadvisor.advice.intent.TypedHost;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.Words;
@@ -41,7 +46,7 @@ public final class LayoutNotices {
 						? of(notice.rule(), layout, words.change(), words.because()) : notice;
 	}
 
-	static Finding of(String id, Message message, Message change, Message because) {
+	private static Finding of(String id, Message message, Message change, Message because) {
 		return Finding.notice(id, Finding.Kind.LAYOUT, Harm.MODERATE, new Words(message, change, because));
 	}
 
@@ -73,14 +78,17 @@ public final class LayoutNotices {
 	}
 
 	/** Says which roles the number of hosts led to. */
-	public static Finding ofCount(Nodes size, Nodes advised, List<TypedHost> hosts) {
+	public static Finding ofCount(Nodes size, Nodes advised, AskedLayout asked) {
+		List<TypedHost> hosts = asked.hosts();
 		List<TypedHost> unused = hosts.subList(size.hosts(), hosts.size());
 		Message placed = runsOn(Role.POSTGRESQL, hosts.subList(0, size.databases()))
 			.then(unused.isEmpty() ? Message.NONE : Message.of("layout.unused", names(unused)));
 		Message change = size.equals(advised) ? Message.NONE
 				: Message.of("layout.advised", size(advised))
 					.then(advised.single() ? Message.of("layout.counted.enter-one")
-							: Message.of("layout.counted.enter", advised.hosts()));
+							: (advised.hosts() != hosts.size()) ? Message.of("layout.counted.enter", advised.hosts())
+									: Message.NONE)
+					.then(asked.wantsAdvice() ? Message.NONE : Message.of("kept.design.change"));
 		return of("hosts-decide-the-size", withHosts(Message.of("layout.counted", hosts.size(), size(size)), placed),
 				change, Message.of("layout.counted.because"));
 	}
@@ -101,23 +109,77 @@ public final class LayoutNotices {
 	}
 
 	/** Only the second sentence can name hosts. */
-	static Message withHosts(Message layout, Message hosts) {
+	private static Message withHosts(Message layout, Message hosts) {
 		return Message.of(WITH_HOSTS, layout, hosts);
 	}
 
-	static Message size(Nodes nodes) {
+	private static Message size(Nodes nodes) {
 		return nodes.single() ? Message.of("layout.size.single")
 				: Message.of("layout.size." + nodes.design().id(), nodes.hosts());
 	}
 
-	static Message runsOn(Role role, List<TypedHost> hosts) {
+	private static Message runsOn(Role role, List<TypedHost> hosts) {
 		return Message.of("layout.runs-on", role.programs().get(0), names(hosts));
 	}
 
-	static String names(List<TypedHost> hosts) {
+	private static String names(List<TypedHost> hosts) {
 		return hosts.stream()
 			.map((host) -> host.label().isEmpty() ? "an unnamed host" : host.label())
 			.collect(Collectors.joining(", "));
+	}
+
+	public static Message whyStated(AskedLayout asked) {
+		return Message
+			.of((asked.existingEtcd() && !asked.statesRoles()) ? "layout.etcd.because" : "layout.roles.because");
+	}
+
+	/**
+	 * Says which layout stated roles or an existing etcd led to.
+	 * @param today the rules' advice, which can be blocked if a cluster is running
+	 */
+	public static List<Finding> ofRoles(Advice today, Nodes advised, Nodes nodes, AskedLayout asked) {
+		List<Finding> notices = new ArrayList<>();
+		if (asked.running() != null) {
+			notices.add(of(RESHAPED, files(nodes, asked.hosts()), Message.of("layout.reshape.change"),
+					Message.of("layout.reshape.because")));
+		}
+		else if (!asked.hosts().isEmpty()) {
+			notices.add(of("roles-decide-the-layout", files(nodes, asked.hosts()),
+					asked.existingEtcd() ? Message.NONE : instead(advised, nodes), whyStated(asked)));
+		}
+		if (today.has(Effect.RequireFull.class) && nodes.design() == Design.SIMPLE) {
+			notices.add(shortfall("roles-lack-haproxy", "layout.no-haproxy"));
+		}
+		if (today.answers().get(HostFailures.CHOICE) == HostFailures.TWO && !nodes.survivesTwo()) {
+			notices.add(shortfall("roles-survive-one-failure", "layout.one-failure"));
+		}
+		return notices;
+	}
+
+	private static Message instead(Nodes advised, Nodes nodes) {
+		return (advised.design() == nodes.design() && advised.hosts() == nodes.hosts()) ? Message.NONE
+				: Message.of("layout.advised", size(advised));
+	}
+
+	private static Message files(Nodes nodes, List<TypedHost> hosts) {
+		Message files = Message.of("layout.files", size(nodes));
+		if (hosts.size() != nodes.hosts() || hosts.stream().anyMatch((host) -> host.label().isEmpty())) {
+			return files;
+		}
+		return withHosts(files,
+				Nodes.ASSIGNED.stream()
+					.filter(nodes::has)
+					.map((role) -> runsOn(role,
+							IntStream.range(0, hosts.size())
+								.filter((index) -> nodes.roles().get(index).contains(role))
+								.mapToObj(hosts::get)
+								.toList()))
+					.reduce(Message.NONE, Message::then));
+	}
+
+	private static Finding shortfall(String id, String key) {
+		return Finding.notice(id, Finding.Kind.RISK, Harm.MODERATE,
+				new Words(Message.of(key), Message.of(key + ".change"), Message.of("layout.roles.because")));
 	}
 
 }

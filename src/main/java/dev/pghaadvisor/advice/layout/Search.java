@@ -18,8 +18,7 @@ public final class Search {
 	private final Map<Advice, Optional<Trial>> judged = new IdentityHashMap<>();
 
 	/**
-	 * The first of the candidates that meet the most. Stops once no later one could meet
-	 * more.
+	 * The first of the candidates that meet the most. Stops once none could meet more.
 	 */
 	public Layout best(Layout first, Iterator<Supplier<Layout>> others) {
 		Layout best = first;

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.advice.layout;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -23,13 +24,25 @@ public final class Standing {
 	private Standing() {
 	}
 
-	/** Returns whether the search takes a later candidate instead of its best so far. */
+	/**
+	 * Returns whether the search takes a later candidate instead of its best so far. A
+	 * less durable cluster never wins by seconds of outage, which only a remedy offers.
+	 */
 	public static boolean isPreferred(Trial later, Trial best) {
-		return Arrays.compare(counts(later), counts(best)) < 0;
+		boolean seconds = later.isLessDurableThan(best) && !best.assessment().outage().unbounded();
+		return Arrays.compare(counts(later, seconds), counts(best, seconds)) < 0;
 	}
 
-	private static int[] counts(Trial trial) {
-		return new int[] { trial.missed().size(), trial.nodes().single() ? 1 : 0, trial.unmet().size() };
+	private static int[] counts(Trial trial, boolean withoutOutage) {
+		List<String> missed = new ArrayList<>(trial.missed());
+		if (!trial.nodes().single() && missed.containsAll(List.of("hosts", "rto", "host-failures"))) {
+			// Too few hosts for strict mode is one fault. Counted three times, it would
+			// lose against two asynchronous servers.
+			missed.remove("host-failures");
+		}
+		missed.removeIf((question) -> withoutOutage && question.equals("rto"));
+		return new int[] { missed.size(), trial.nodes().single() ? 1 : 0,
+				trial.unmet().size() - trial.missed().size() };
 	}
 
 	/** A remedy must lower these counts, so remedies can't lead in a circle. */

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
+import org.springframework.util.function.SingletonSupplier;
+
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Requirement;
@@ -12,11 +14,10 @@ import dev.pghaadvisor.forecast.TypedAssumptions;
 import dev.pghaadvisor.plan.BrokenInvariantException;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
-
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * A cluster that a search considers. It is judged from its shape and settings, and only
@@ -26,13 +27,13 @@ public final class Trial {
 
 	private final Assessment assessment;
 
-	private final Map<String, Requirement.Status> statuses;
+	private final Supplier<Map<String, Requirement.Status>> statuses;
 
 	private final Supplier<Boolean> sound = SingletonSupplier.of(this::plans);
 
-	private Trial(Assessment assessment) {
+	public Trial(Assessment assessment) {
 		this.assessment = assessment;
-		this.statuses = Requirements.statuses(assessment);
+		this.statuses = SingletonSupplier.of(() -> Requirements.statuses(assessment));
 	}
 
 	public static Trial of(Advice advice, Shape shape, Inventory inventory) {
@@ -52,7 +53,7 @@ public final class Trial {
 	}
 
 	public Map<String, Requirement.Status> statuses() {
-		return this.statuses;
+		return this.statuses.get();
 	}
 
 	public Nodes nodes() {
@@ -61,20 +62,28 @@ public final class Trial {
 
 	/** A question without a verdict asks for nothing, so it is met. */
 	public boolean meets(String question) {
-		return this.statuses.getOrDefault(question, Requirement.Status.MET) == Requirement.Status.MET;
+		return statuses().getOrDefault(question, Requirement.Status.MET) == Requirement.Status.MET;
 	}
 
 	/** The questions whose requirements are missed. */
 	public List<String> missed() {
-		return this.statuses.keySet()
+		return statuses().keySet()
 			.stream()
-			.filter((question) -> this.statuses.get(question) == Requirement.Status.MISSED)
+			.filter((question) -> statuses().get(question) == Requirement.Status.MISSED)
 			.toList();
 	}
 
 	/** The questions whose requirements are missed or left to the user. */
 	public List<String> unmet() {
-		return this.statuses.keySet().stream().filter((question) -> !meets(question)).sorted().toList();
+		return statuses().keySet().stream().filter((question) -> !meets(question)).sorted().toList();
+	}
+
+	/** Returns whether commits wait for less, or fewer hosts have the data. */
+	public boolean isLessDurableThan(Trial other) {
+		Synchronous own = sketch().synchronous();
+		Synchronous others = other.sketch().synchronous();
+		return others.strict() && !own.strict() || others.on() && !own.on()
+				|| nodes().databases() < Math.min(3, other.nodes().databases());
 	}
 
 	boolean mightImprove() {

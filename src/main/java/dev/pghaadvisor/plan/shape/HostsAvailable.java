@@ -17,7 +17,7 @@ public enum HostsAvailable implements Named {
 	/** Two database hosts and a small third host. */
 	TWO_AND_WITNESS("two-and-witness", 3),
 
-	THREE("three", 3), FIVE("five", 5), EIGHT("eight-or-more", 8);
+	THREE("three", 3), FIVE("five", 5), EIGHT("eight-or-more", 10);
 
 	public static final Choice.Asked<HostsAvailable> CHOICE = new Choice.Asked<>("hosts",
 			Values.of(HostsAvailable.class));

@@ -137,7 +137,9 @@ public final class Changes {
 			.stream()
 			// The host limit only guides the first recommendation.
 			.filter((one) -> !one.question().equals("hosts"))
-			.filter((one) -> before.get(one.question()) != one.status())
+			// A change states every answer, which turns a consequence into a miss.
+			.filter((one) -> before.get(one.question()) != one.status()
+					&& (one.met() || before.get(one.question()) != Requirement.Status.CONSEQUENCE))
 			.map((one) -> Message.of("change.now-" + one.status().id(), Message.of("requirement." + one.question()),
 					one.reason()))
 			.toList();

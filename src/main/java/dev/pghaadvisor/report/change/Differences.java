@@ -31,8 +31,9 @@ final class Differences {
 	 */
 	private static final Set<String> SHOWN_ELSEWHERE = Set.of(ClientAccess.CHOICE.id(), Balancer.CHOICE.id(),
 			Footprint.CHOICE.id(), PlanChoices.DATABASE_HOSTS.id(), PlanChoices.DATABASE_HOST_LOSSES.id(),
-			PostgresSettings.REPLICATION_TIMEOUT.id(), AddOns.POOLER.id(), AddOns.BACKUPS.id(), AddOns.MONITORING.id(),
-			AddOns.REPORTING.id(), PostgresSettings.PRELOAD.id(), "archive_command");
+			PlanChoices.OWN_ETCD_DISK.id(), PostgresSettings.REPLICATION_TIMEOUT.id(), AddOns.POOLER.id(),
+			AddOns.BACKUPS.id(), AddOns.MONITORING.id(), AddOns.REPORTING.id(), PostgresSettings.PRELOAD.id(),
+			"archive_command");
 
 	/** Display labels for the internal settings that appear in comparisons. */
 	private static final Map<String, String> IN_WORDS = Map.of(Reads.OLDEST.id(), "maximum read lag in seconds",

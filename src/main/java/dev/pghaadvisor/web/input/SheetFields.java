@@ -40,10 +40,9 @@ record SheetFields(HostSheet sheet) {
 				&& HostSheet.SHARED.stream().allMatch((field) -> this.sheet.text(field.id()).isBlank());
 		for (int index = 0; !untouched && index < first.rows().size(); index++) {
 			String prefix = first.name(index) + ".";
-			// Without roles, the report explains the recommended layout instead of
-			// calling it the user's.
+			// Without endpoints, stated roles would need etcd.
 			HostRow row = completed(first, index).with(StatedRoles.FIELD,
-					(first.isSuggested() && first.followsFromPosition() && !Built.isIn(fields)) ? ""
+					(first.isSuggested() && first.lacksEtcd() && !Built.isIn(fields)) ? ""
 							: String.join(", ", first.rows().get(index).roleIds()));
 			row.values().keySet().stream().filter(row::has).forEach((id) -> fields.set(prefix + id, row.value(id)));
 		}

@@ -8,12 +8,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.plan.inventory.StatedRoles;
-import dev.pghaadvisor.plan.shape.Footprint;
-import dev.pghaadvisor.plan.shape.Role;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.util.MultiValueMap;
+
+import dev.pghaadvisor.plan.inventory.StatedRoles;
+import dev.pghaadvisor.plan.shape.Role;
 
 /**
  * The rows of one site.
@@ -48,11 +47,8 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 		return members().stream().map((row) -> String.join("+", row.roleIds())).collect(Collectors.joining(" "));
 	}
 
-	/** Only a preset, or hosts with an existing etcd, can do without stated roles. */
-	boolean followsFromPosition() {
-		List<Set<Role>> roles = members().stream().map(HostRow::roles).toList();
-		return roles.stream().noneMatch((host) -> host.contains(Role.ETCD))
-				|| Stream.of(Footprint.values()).anyMatch((preset) -> preset.nodes().roles().equals(roles));
+	boolean lacksEtcd() {
+		return members().stream().noneMatch((row) -> row.roles().contains(Role.ETCD));
 	}
 
 	boolean isUntouched() {

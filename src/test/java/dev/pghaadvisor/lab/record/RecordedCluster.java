@@ -3,13 +3,13 @@ package dev.pghaadvisor.lab.record;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.bundle.Persona;
-import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.rules.Preset;
 import dev.pghaadvisor.rules.RuleBook;
 
@@ -107,6 +107,11 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 
 	private static final String PRESET = "-preset-";
 
+	/** The answers in which these presets differed when they were recorded. */
+	private static final Map<String, Map<String, String>> EARLIER_PRESETS = Map.of("debian-13-full-8-preset-shop",
+			Map.of("rto", "45s"), "debian-13-full-4w-preset-payments",
+			Map.of("host-failures", "two", "workload", "medium"));
+
 	public RecordedCluster {
 		options = Map.copyOf(options);
 	}
@@ -136,6 +141,7 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 				Map<String, String> options = new HashMap<>(preset.answers());
 				// Containers can't load the softdog module.
 				options.replace("watchdog", "none");
+				options.putAll(EARLIER_PRESETS.getOrDefault(name, Map.of()));
 				return new RecordedCluster(name, options, "", "true");
 			}
 		}
@@ -163,9 +169,11 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 
 	/** Returns the plan that the advisor generates for these answers. */
 	public ClusterPlan plan() {
-		ClusterPlan plan = Objects.requireNonNull(new Advisor(BOOK, Measurements.of(Map.of()))
-			.consult(this.options, Map.of("design", this.name.contains("-full-") ? "full" : "simple"))
-			.plan());
+		Footprint size = Stream.of(Footprint.values())
+			.filter((one) -> (this.name + "-").contains("-" + one.id() + "-"))
+			.findFirst()
+			.orElseThrow(() -> new IllegalStateException(this.name + " names no size"));
+		ClusterPlan plan = Recommendations.recorded(this.options, size.nodes());
 		if (!this.name.startsWith(plan.shape().withoutAddOns().id()) && !this.name.startsWith(plan.shape().id())) {
 			throw new IllegalStateException(this.options + " leads to " + plan.shape().id());
 		}

@@ -42,7 +42,7 @@ class UnchangedRequestTests {
 	@Test
 	void aRequestComparedWithItselfChangesNothing() throws IOException {
 		int cases = Integer.getInteger("properties.cases", 40);
-		Random random = new Random(Long.getLong("properties.seed", 20270101));
+		Random random = SeededAnswers.random(20270101);
 		List<String> wrong = new ArrayList<>();
 		for (int valid = 0; valid < cases;) {
 			Map<String, String> answers = SeededAnswers.next(random);

@@ -29,7 +29,8 @@ class WizardPagesTests {
 	@Test
 	void showsABadgeOnQuestionsThatChangeTheDesign() {
 		assertThat(badges("all"))
-			.contains("How critical is the database?", "What is the peak write load?", "How many hosts can you use?")
+			.contains("How critical is the database?", "Should etcd and HAProxy have their own hosts?",
+					"How many hosts can you use?")
 			.doesNotContain("How large is the database?");
 	}
 

@@ -1,0 +1,126 @@
+package dev.pghaadvisor.report;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.forecast.Requirement;
+import dev.pghaadvisor.forecast.Requirements;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.questionnaire.Option;
+import dev.pghaadvisor.questionnaire.Questionnaire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+/** Every machine serves a stated need, and only stated needs are scored. */
+class SmallestClusterTests {
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			criticality=lab&storage=hdd | 3 | SSD with 20 GB for etcd
+			write-load=heavy | 4 | SSD with 20 GB for etcd
+			connections=over-500 | 4 | Add PgBouncer before you buy RAM
+			criticality=revenue&availability=99.99&team=dba-on-call | 4 | You need 9 machines instead of 4
+			criticality=mission-critical&availability=99.99&team=dba-on-call | 4 | You need 9 machines instead of 4
+			criticality=mission-critical&host-failures=two | 5 | The fourth database host
+			sites=two | 5 | second site needs its own copy
+			criticality=internal&sites=two-and-witness | 4 | witness
+			criticality=mission-critical&workload=large | 9 | large and mission-critical
+			criticality=mission-critical&workload=large&host-failures=two | 11 | The fourth database host
+			failover-errors=not-tolerated | 6 | A broken connection is an incident
+			failover-errors=not-tolerated&hosts=three | 4 | your limit is 3
+			""")
+	void ordersOnlyWhatIsNeeded(String query, int machines, String words) {
+		ReportView view = view(query, Map.of());
+		assertThat(view.machines()).hasSize(machines);
+		assertThat(view.toString()).contains(words);
+	}
+
+	@Test
+	void noPresetOrdersMoreThanAMoreCriticalOne() {
+		Questionnaire questionnaire = Recommendations.ADVISOR.questionnaire();
+		List<String> levels = questionnaire.question("criticality").options().stream().map(Option::id).toList();
+		List<ClusterPlan> plans = Recommendations.ADVISOR.ruleBook()
+			.presets()
+			.stream()
+			.map((preset) -> Recommendations.ADVISOR.evaluate(preset.answers(), Map.of()).plan())
+			.sorted(Comparator.comparing((plan) -> levels.indexOf(plan.advice().answers().option("criticality"))))
+			.toList();
+		assertThat(plans.stream().map((plan) -> plan.allHosts().size())).isSorted();
+		assertThat(plans).extracting((plan) -> plan.shape().size()).containsOnlyOnce("full-8");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "existing-data=managed&hosts=one&network=other-cloud&backups=s3&routing=pooling, rto",
+			"replication=quorum, rpo", "platform=rhel-9, monitoring", "team=none, availability" })
+	void aDefaultThatAChoiceRulesOutIsAConsequence(String query, String question) {
+		ReportView view = view(query, Map.of());
+		assertThat(view.decision().unmet()).extracting(Decision.Verdict::question, Decision.Verdict::status)
+			.containsExactly(tuple(question, "consequence"));
+		assertThat(view.decision().score()).matches("Meets (\\d+) of \\1 requirements");
+		assertThat(view.toString()).doesNotContain("Your limit is", "Your target is", "managed PostgreSQL",
+				"Use Debian", "no installer");
+		assertThat(view.tiles()).noneMatch(ReportView.Tile::missed);
+		assertThat(view.decision().haproxy() == null).isEqualTo(view.single());
+	}
+
+	@Test
+	void aLimitThatTheUserSetIsStillMissed() {
+		assertThat(view("hosts=one&rto=60s", Map.of()).decision().unmet().get(0).line()).contains("missed",
+				"Your limit is 60 s");
+	}
+
+	@Test
+	void aWeakerClusterIsOnlyOffered() {
+		String query = "etcd=existing&sites=three&load-balancer=existing&hosts=five&rto=45s";
+		ClusterPlan plan = Recommendations.ADVISOR.evaluate(Recommendations.answers("derive=all&" + query), Map.of())
+			.plan();
+		assertThat(plan.synchronous().strict()).isTrue();
+		assertThat(plan.shape().nodes().databases()).isEqualTo(3);
+		assertThat(view(query, Map.of()).decision().requirements().toString()).contains("your limit is 5");
+		assertThat(view(query, Map.of()).decision().unmet().get(0).line()).contains("Outage, missed", "To meet it");
+		assertThat(view("hosts=two&etcd=existing&sites=three", Map.of()).decision().unmet().toString())
+			.contains("if your etcd keeps");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "hosts=two, 2", "criticality=internal&sites=two&hosts=three, 3" })
+	void theVerdictQuotesTheUsersOwnLimit(String query, int limit) {
+		ReportView view = view(query, Map.of());
+		assertThat(view.decision().requirements().toString()).contains("your limit is " + limit);
+		assertThat(view.answered("changed")).isEmpty();
+	}
+
+	@Test
+	void aVerdictDoesNotDependOnTheRanking() {
+		String query = "hosts=two-and-witness&rpo=zero&without-standby=stop&sites=two";
+		assertThat(Stream.of(query, query + "&second-site=one")).allSatisfy((one) -> assertThat(Requirements.statuses(
+				Recommendations.ADVISOR.evaluate(Recommendations.answers("derive=all&" + one), Map.of()).assessment()))
+			.containsEntry("host-failures", Requirement.Status.MISSED));
+	}
+
+	@Test
+	void theAvailabilityOfOneServerFollowsItsSize() {
+		assertThat(Stream.of(500, 9000)
+			.map((size) -> Recommendations.ADVISOR
+				.evaluate(Recommendations.answers("derive=all&hosts=one"), Map.of("databaseSizeGb", size))
+				.assessment()
+				.availability()
+				.peopleSeconds()))
+			.doesNotHaveDuplicates()
+			.isSorted();
+	}
+
+	private static ReportView view(String query, Map<String, ?> inventory) {
+		return new ReportWriter(Recommendations.ADVISOR)
+			.view(Recommendations.ADVISOR.consult(Recommendations.answers("derive=all&" + query), inventory));
+	}
+
+}

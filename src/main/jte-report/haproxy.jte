@@ -2,7 +2,7 @@
 @import static dev.pghaadvisor.report.Markdown.*
 @param ReportView view
 @param String why = ""
-!{var haproxy = view.decision().haproxy();}
+!{var haproxy = view.shownHaproxy();}
 @if(haproxy != null)
 
 ${view.facts().suggested() ? "For the setup shown here: " : ""}**${text(haproxy.title().english())}.** ${why.isEmpty() ? "" : text(why) + " "}${text(haproxy.effect().english())}

@@ -3,7 +3,7 @@
 @param ReportView view
 !{var brief = view.brief();}
 !{var why = (String.join(" ", brief.why().stream().map(String::valueOf).toList()) + " " + view.advised()).strip();}
-!{boolean opens = view.decision().haproxy() != null && !view.facts().suggested();}
+!{boolean opens = view.shownHaproxy() != null && !view.facts().suggested();}
 # ${text(view.headline())}
 @for(var gain : view.decision().gains())
 

@@ -4,12 +4,12 @@
 !{var brief = view.brief();}
 ${view.headline()}
 
-@if(view.decision().haproxy() != null)
-${view.decision().haproxy().title().english()}. ${(view.why() + " " + view.advised()).strip()} ${view.decision().haproxy().effect().english()}
+@if(view.shownHaproxy() != null)
+${view.shownHaproxy().title().english()}. ${(view.why() + " " + view.advised()).strip()} ${view.shownHaproxy().effect().english()}
 
 @endif
 ${view.summary()}
-@if(view.decision().haproxy() == null && !(view.why() + view.advised()).isBlank())
+@if(view.shownHaproxy() == null && !(view.why() + view.advised()).isBlank())
 
 ${(view.why() + " " + view.advised()).strip()}
 @endif

@@ -31,8 +31,7 @@ import dev.pghaadvisor.text.Messages;
  * @param sizing the order's total and the size that it is for (since schema 12)
  * @param fewerHosts a smaller cluster with the same verdicts (schemas 12 to 14)
  * @param splitBrain what keeps two hosts from accepting writes (since schema 12)
- * @param haproxy whether the cluster needs HAProxy (since schema 12), or null if nothing
- * fails over
+ * @param haproxy whether the cluster needs HAProxy (since schema 12)
  * @param layers the offer of own hosts for etcd and HAProxy (since schema 15)
  */
 public record Decision(List<Verdict> requirements, List<Order> order, List<Message> migration, List<Message> gains,
@@ -118,8 +117,7 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 				overOneServer(cluster),
 				(other.isPresent() && !recommendation.hasLayoutNotice() && plan.advice().allows(shape.design().other()))
 						? other(recommendation, shape.design().other()) : null,
-				Order.sizing(plan), null, SplitBrain.of(plan),
-				shape.single() ? null : HaproxyAnswer.of(recommendation, cluster, other),
+				Order.sizing(plan), null, SplitBrain.of(plan), HaproxyAnswer.of(recommendation, cluster, other),
 				recommendation.explanation()
 					.separateLayers()
 					.map((remedy) -> new Layers(remedy, fix(remedy, recommendation)))

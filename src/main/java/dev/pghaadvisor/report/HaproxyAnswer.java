@@ -72,7 +72,7 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 	static HaproxyAnswer of(Recommendation recommendation, Assessment cluster, Optional<Assessment> other) {
 		Advice advice = recommendation.advice();
 		Shape shape = cluster.shape();
-		boolean needed = advice.ruled() == Design.FULL;
+		boolean needed = !shape.single() && advice.ruled() == Design.FULL;
 		boolean included = shape.design() == Design.FULL;
 		boolean essential = advice.findings()
 			.stream()
@@ -90,8 +90,8 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 		return Message.of(switch (cluster.waitingQuery()) {
 			case OWN_HOSTS, SHARED_HOSTS -> "haproxy.does." + cluster.waitingQuery().id() + (judged ? ".judged" : "");
 			case BALANCER -> "haproxy.does.balancer";
-			case HANGS ->
-				(cluster.reads() == ReplicaReads.DRIVERS) ? "haproxy.does.drivers" : "haproxy.does.keepalived";
+			case HANGS -> cluster.shape().single() ? "haproxy.effect.one-server"
+					: (cluster.reads() == ReplicaReads.DRIVERS) ? "haproxy.does.drivers" : "haproxy.does.keepalived";
 		});
 	}
 

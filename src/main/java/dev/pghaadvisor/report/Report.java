@@ -136,9 +136,14 @@ public interface Report {
 		return all;
 	}
 
+	/** Nothing fails over on one server, so its pages aren't about HAProxy. */
+	default @Nullable HaproxyAnswer shownHaproxy() {
+		return single() ? null : decision().haproxy();
+	}
+
 	/** Describes the report for a link preview, without names or addresses. */
 	default String preview() {
-		HaproxyAnswer haproxy = decision().haproxy();
+		HaproxyAnswer haproxy = shownHaproxy();
 		return ((haproxy != null && !facts().suggested()) ? haproxy.title() + ". " : "") + headline() + "."
 				+ (decision().requirements().isEmpty() ? "" : " " + decision().score() + ".")
 				+ tiles().stream()

@@ -155,6 +155,12 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return (this.schema < 9) ? Message.plain(sentence.english()) : sentence;
 	}
 
+	/** Before schema 15, one server's report also opened with HAProxy. */
+	@Override
+	public @Nullable HaproxyAnswer shownHaproxy() {
+		return (this.schema < 15) ? this.decision.haproxy() : Report.super.shownHaproxy();
+	}
+
 	/**
 	 * Before schema 12, a report had no page of details, so its own page shows them.
 	 */

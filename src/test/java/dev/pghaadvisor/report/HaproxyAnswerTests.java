@@ -40,10 +40,6 @@ class HaproxyAnswerTests {
 	void theAnswerMatchesTheDesignAndEachFlipReversesIt() {
 		assertThat(ALL).isNotEmpty().allSatisfy((one) -> {
 			HaproxyAnswer answer = WRITER.sections(one.withoutAlternatives()).decision().haproxy();
-			if (one.plan().shape().single()) {
-				assertThat(answer).isNull();
-				return;
-			}
 			Design design = one.plan().shape().design();
 			assertThat(answer.title().english())
 				.matches((design == Design.FULL) ? "(You need|We recommend) HAProxy" : "You don't need HAProxy");

@@ -68,7 +68,8 @@ class SmallestClusterTests {
 		assertThat(view.toString()).doesNotContain("Your limit is", "Your target is", "managed PostgreSQL",
 				"Use Debian", "no installer");
 		assertThat(view.tiles()).noneMatch(ReportView.Tile::missed);
-		assertThat(view.decision().haproxy() == null).isEqualTo(view.single());
+		assertThat(view.shownHaproxy() == null).isEqualTo(view.single());
+		assertThat(view.decision().haproxy()).as("a released field of the JSON").isNotNull();
 	}
 
 	@Test

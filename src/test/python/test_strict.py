@@ -58,9 +58,11 @@ class StrictTests(HostTest):
             self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (0, 2**40))
 
     def test_the_safe_limits_stay_while_the_server_itself_does_not_wait(self):
-        self.present |= {"primary_start_timeout": 60, "maximum_lag_on_failover": 10 * 2**20}
+        self.data.mkdir()
+        (self.data / "postgresql.auto.conf").write_text("synchronous_commit = 'off'\n")
         self.server |= {"waits": False, "flushed": {"pg2": 100, "pg3": 100}}
-        self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (60, 10 * 2**20))
+        for _ in range(2):
+            self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (60, 10 * 2**20))
         self.server |= {"waits": True, "written": 101}
         self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (0, 10 * 2**20))
 

@@ -8,7 +8,7 @@
 !{var wasSimple = !host.direct() && host.entryOnDatabaseHosts() && host.plan().inventory().wasSimple();}
 !{var pooled = host.addOns().pooled() && host.platform().installed();}
 #!/bin/sh
-# Tells Keepalived whether this host can have the VIP.
+# Tells Keepalived whether this host can have the VIP. To try it, use the command in keepalived.conf.
 @if(host.direct() || host.entryOnDatabaseHosts())
 @if(host.tls())
 # -k skips certificate verification. An expired certificate must not cause all hosts to give up the VIP

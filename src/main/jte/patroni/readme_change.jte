@@ -16,5 +16,5 @@ Before you run the playbook, note these points:
 - **Unhealthy cluster.** `site.yml` exits without stopping or restarting any service. `pg-ha-cluster healthy` shows the reason.
 - **Settings changed with `hactl edit-config`** are kept unless the file also sets them. A setting in a host's `postgresql.parameters`, such as `work_mem`, wins over `edit-config`. `site.yml` also restarts any member that has a restart pending for one of these settings.
 @if(cluster.plan().synchronous().strict())
-- **The service `pg-ha-strict` edits two settings itself,** and each edit reloads PostgreSQL's configuration. It switches `primary_start_timeout` between 0 and 60 s, and `maximum_lag_on_failover` between 1 TiB and 10 MiB. If you set one of these values by hand, it can undo that within seconds. `journalctl -u pg-ha-strict` on the leader lists its edits.
+- **The service `pg-ha-strict` edits two settings itself,** and each edit reloads PostgreSQL's configuration. While strict mode or `synchronous_commit` is off, it lowers `maximum_lag_on_failover` from 1 TiB to 10 MiB, until every replica has caught up again. It raises `primary_start_timeout` from 0 to 60 s then, and while fewer than two replicas stream. If you set one of these values by hand, it can undo that within seconds. `journalctl -u pg-ha-strict` on the leader lists its edits.
 @endif

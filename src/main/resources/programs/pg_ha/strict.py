@@ -22,6 +22,7 @@ from pg_ha.system import Failure, dispatch, run
 # The values of FailoverLimits, and the lag limit that is only safe in strict mode.
 RESTART, LAG, UNLIMITED = 60, 10 * 1024 * 1024, 1024**4
 LIMIT = "maximum_lag_on_failover"
+AUTO_CONF = "postgresql.auto.conf"
 INTERVAL = 5
 # ALTER SYSTEM overrides the settings in etcd, so only the server knows whether commits wait.
 POSITIONS = """
@@ -50,6 +51,12 @@ def commits_wait(present: Json) -> bool:
     return is_on(present) and commit not in ("off", "false", "no", "0", "local")
 
 
+def is_overridden() -> bool:
+    with contextlib.suppress(OSError):
+        return b"synchronous_commit" in (config.section("postgresql").path("data_dir") / AUTO_CONF).read_bytes()
+    return False
+
+
 def positions() -> Json:
     user = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "--reset-env")
     found: Json = json.loads(run(*user, "psql", "-XAtqwc", POSITIONS, seconds=INTERVAL))
@@ -70,18 +77,20 @@ def adjust(backlog: int | None = None) -> int | None:
         members = set(config.section("patroni").texts("members"))
         streaming = {one["application_name"] for one in member.get("replication", []) if one["state"] == "streaming"}
         replicas, waits, limit = len(streaming & members), commits_wait(present), int(present.get(LIMIT, 0))
+        # Any other limit is the administrator's.
+        lowered = limit == LAG and files[LIMIT] >= UNLIMITED
+        # A connection in every round would fill the log.
+        server = positions() if waits and (lowered or is_overridden()) else {}
+        waits = server.get("waits", waits)
         wanted: Json = {}
         end = None
         if not waits and limit >= UNLIMITED:
             wanted[LIMIT] = LAG
-        # Any other limit is the administrator's.
-        elif waits and limit == LAG and files[LIMIT] >= UNLIMITED:
-            server = positions()
-            if waits := server["waits"]:
-                end = server["written"] if backlog is None else backlog
-                current = {name for name, flushed in server["flushed"].items() if (flushed or 0) >= end}
-                if members - current <= {patroni.settings()["name"]}:
-                    wanted[LIMIT], end = files[LIMIT], None
+        elif waits and lowered:
+            end = server["written"] if backlog is None else backlog
+            current = {name for name, flushed in server["flushed"].items() if (flushed or 0) >= end}
+            if members - current <= {patroni.settings()["name"]}:
+                wanted[LIMIT], end = files[LIMIT], None
         if owns_timeout(files, present):
             wanted["primary_start_timeout"] = 0 if waits and replicas > 1 else RESTART
         if found := {key: value for key, value in wanted.items() if present[key] != value}:

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Tells Keepalived whether this host can have the VIP.
+# Tells Keepalived whether this host can have the VIP. To try it, use the command in keepalived.conf.
 # -k skips certificate verification. An expired certificate must not cause all hosts to give up the VIP
 # at the same time.
 #

@@ -52,6 +52,13 @@ public record Draft(GivenAnswers given, HostTable table, AssumptionForm assumpti
 		return with(ownFields());
 	}
 
+	/** The fields that a form adds to the answers, because they stay out of URLs. */
+	public Map<String, String> besideLink() {
+		Map<String, String> fields = fields();
+		fields.keySet().removeAll(forFiles().keySet());
+		return fields;
+	}
+
 	/** Returns whether a URL can hold every entry. */
 	public boolean fitsInLink() {
 		return ownFields().isEmpty();

@@ -52,6 +52,17 @@ public class Drafts {
 		return read(given, given.onPage(), typed);
 	}
 
+	/** The same hosts and assumptions with other answers. */
+	public Draft withAnswers(GivenAnswers other, MultiValueMap<String, String> form) {
+		if (TypedInventory.kept(form).isEmpty()) {
+			return ofLink(other, form);
+		}
+		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>(form);
+		typed.remove(StatedSize.FIELD);
+		typed.setAll(other.built());
+		return ofForm(other, typed);
+	}
+
 	/**
 	 * Programs also post reports. They keep the released hardware, unless they send
 	 * derive as the pages do.

@@ -23,7 +23,6 @@ import dev.pghaadvisor.web.input.CarriedOver;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.GivenAnswers;
-import dev.pghaadvisor.web.input.TypedInventory;
 import jakarta.servlet.http.HttpServletResponse;
 
 import org.springframework.http.HttpHeaders;
@@ -80,7 +79,7 @@ class WizardController {
 			return "redirect:" + link(given, step, AssumptionForm.of(null, query));
 		}
 		remember(response);
-		return questions(given, step, query, model);
+		return questions(this.drafts.ofLink(given, query), query, model);
 	}
 
 	/**
@@ -92,13 +91,14 @@ class WizardController {
 			HttpServletResponse response) {
 		remember(response);
 		model.addAttribute("resendTo", "/advisor");
-		GivenAnswers given = GivenAnswers.among(this.advisor.questionnaire(), typed);
-		model.addAttribute("kept", TypedInventory.kept(typed));
-		return questions(given, step(this.advisor.questionnaire(), typed), typed, model);
+		Draft draft = this.drafts.ofForm(typed);
+		model.addAttribute("kept", draft.besideLink());
+		return questions(draft, typed, model);
 	}
 
-	private String questions(GivenAnswers given, String step, MultiValueMap<String, String> query, Model model) {
-		Draft soFar = soFar(given, query, Recommendation::withoutAlternatives, model);
+	private String questions(Draft soFar, MultiValueMap<String, String> query, Model model) {
+		show(soFar, query, Recommendation::withoutAlternatives, model);
+		String step = step(this.advisor.questionnaire(), query);
 		GivenAnswers suggested = soFar.suggested();
 		model.addAttribute("sections", this.advisor.questionnaire().sections());
 		model.addAttribute("step", step);
@@ -107,7 +107,7 @@ class WizardController {
 		model.addAttribute("topics", Topic.all(suggested));
 		model.addAttribute("views",
 				QuestionView.all(suggested).collect(Collectors.toMap((view) -> view.question().id(), (view) -> view)));
-		model.addAttribute("others", others(given, step, soFar.assumptions()));
+		model.addAttribute("others", others(soFar.given(), step, soFar.assumptions()));
 		return "advisor";
 	}
 
@@ -123,12 +123,26 @@ class WizardController {
 			HttpServletResponse response) {
 		Questionnaire questionnaire = this.advisor.questionnaire();
 		GivenAnswers given = GivenAnswers.of(questionnaire, AssumptionForm.without(query));
-		Draft soFar = soFar(given, query, Recommendation::withoutAlternatives, model);
+		return live(this.drafts.ofLink(given, query), query, shown, model, response);
+	}
 
+	@PostMapping(path = "/advisor", headers = LiveRequest.HEADER,
+			consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
+	String liveWithHosts(@RequestParam MultiValueMap<String, String> typed,
+			@RequestHeader(name = LiveRequest.SHOWN_HEADER, defaultValue = "") String shown, Model model,
+			HttpServletResponse response) {
+		return live(this.drafts.ofForm(typed), typed, shown, model, response);
+	}
+
+	private String live(Draft soFar, MultiValueMap<String, String> query, String shown, Model model,
+			HttpServletResponse response) {
+		Questionnaire questionnaire = this.advisor.questionnaire();
+		GivenAnswers given = soFar.given();
+		show(soFar, query, Recommendation::withoutAlternatives, model);
 		LiveRequest.before(questionnaire, shown)
 			.map((before) -> GivenAnswers.parameters(shown).filter(WizardController::isFresh).isPresent()
 					&& given.answers().derive() == Derive.ALL ? GivenAnswers.of(questionnaire, FRESH) : before)
-			.ifPresent((before) -> changed(before, soFar, model));
+			.ifPresent((before) -> changed(before, soFar, query, model));
 		LiveRequest.vary(response);
 		LiveRequest.address(response, shown, link(given, step(questionnaire, query), soFar.assumptions()));
 		GivenAnswers suggested = soFar.suggested();
@@ -145,9 +159,8 @@ class WizardController {
 		return "questions :: live";
 	}
 
-	private void changed(GivenAnswers before, Draft now, Model model) {
-		Recommendation then = this.advisor.assuming(this.advisor.consult(before.onPage(), before.built()),
-				now.assumptions().typed());
+	private void changed(GivenAnswers before, Draft now, MultiValueMap<String, String> typed, Model model) {
+		Recommendation then = this.drafts.withAnswers(before, typed).recommendation();
 		Consequence.between(then.evaluation(), now.recommendation().evaluation()).ifPresent((consequence) -> {
 			model.addAttribute("consequence", consequence);
 			List<FileChange> files = consequence.files();
@@ -230,14 +243,19 @@ class WizardController {
 	private Draft soFar(GivenAnswers given, MultiValueMap<String, String> query, UnaryOperator<Recommendation> part,
 			Model model) {
 		Draft draft = this.drafts.ofLink(given, query);
+		show(draft, query, part, model);
+		return draft;
+	}
+
+	private void show(Draft draft, MultiValueMap<String, String> query, UnaryOperator<Recommendation> part,
+			Model model) {
 		Recommendation recommendation = draft.recommendation();
 		this.page.fill(draft, part, model);
 		// Rendered on demand, because only the side panel shows it.
-		Supplier<List<ChangedFiles.Line>> config = () -> ChangedFiles.unchanged(recommendation, given.forFiles());
+		Supplier<List<ChangedFiles.Line>> config = () -> ChangedFiles.unchanged(recommendation, draft.forFiles());
 		model.addAttribute("config", config);
 		model.addAttribute("summary", recommendation.summary());
 		model.addAttribute("fit", Fit.of(query.getFirst(FactsCode.PARAMETER), recommendation));
-		return draft;
 	}
 
 	private static Map<String, String> all(GivenAnswers given, AssumptionForm assumptions) {

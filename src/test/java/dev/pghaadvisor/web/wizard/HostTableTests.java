@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -14,8 +15,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.http.MediaType;
+import org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
+import org.springframework.util.MultiValueMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -122,6 +126,32 @@ class HostTableTests {
 	void aHostThatWouldBeLeftOverIsOfferedAsAReplica() throws IOException {
 		assertThat(fields(paste("a 10.8.0.1\nb 10.8.0.2\nc 10.8.0.3\nd 10.8.0.4", "confirmHosts", "yes")))
 			.containsEntry("hosts[3].roles", "postgresql");
+	}
+
+	@Test
+	void theQuestionsAndTheirUpdatesShowTheTypedHosts() throws IOException {
+		Map<String, String> rows = fields(
+				paste("a 10.8.0.1\nb 10.8.0.2\nc 10.8.0.3\nvm4 10.8.0.4", "confirmHosts", "yes"));
+		rows.put("design", "recommended");
+		MultiValueMap<String, String> form = MultiValueMap.fromSingleValue(rows);
+		Supplier<MockMvcTester.MockMvcRequestBuilder> post = () -> this.mvc.post()
+			.contentType(MediaType.APPLICATION_FORM_URLENCODED)
+			.with(SecurityMockMvcRequestPostProcessors.csrf())
+			.params(form);
+
+		for (String step : List.of("/advisor", "/advice", "/advice/hosts")) {
+			assertThat(post.get().uri(step)).bodyText().as(step).contains("4 hosts", ">vm4<");
+		}
+		MvcTestResult update = post.get()
+			.uri("/advisor")
+			.param("rto", "30s")
+			.header("HX-Request", "true")
+			.header("HX-Current-URL", "/advisor?derive=none")
+			.exchange();
+		assertThat(update).hasHeader("HX-Push-Url", "/advisor?rto=30s")
+			.bodyText()
+			.contains("4 hosts", ">vm4<", "“30 seconds” instead of")
+			.doesNotContain("<html", "→ 4 hosts");
 	}
 
 	@Test

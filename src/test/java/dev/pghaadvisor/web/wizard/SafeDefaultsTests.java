@@ -154,8 +154,9 @@ class SafeDefaultsTests {
 			.with(SecurityMockMvcRequestPostProcessors.csrf())
 			.param("size", "simple-3")
 			.param("hosts[0].address", "10.8.0.11")).bodyText()
-			.contains("method=\"post\"", "name=\"hosts[0].address\" value=\"10.8.0.11\"", "not _csrf,hosts[0].address")
-			.containsOnlyOnce("10.8.0.11");
+			.contains("method=\"post\"", "name=\"hosts[0].address\" value=\"10.8.0.11\"", "hx-post=")
+			.doesNotContain("hx-get")
+			.doesNotContainPattern("(href|action|address)=\"[^\"]*10[.]8[.]");
 	}
 
 	@Test

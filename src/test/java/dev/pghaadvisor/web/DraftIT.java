@@ -81,7 +81,7 @@ class DraftIT extends BrowserTest {
 	}
 
 	private static void answer(Page page, String option) {
-		page.getByText("Change the answers").click();
+		page.getByText("1. Questions").click();
 		// No change event, because leaving the page would abort its live update.
 		page.locator("#" + option).evaluate("(radio) => { radio.checked = true; }");
 		page.getByText("Show the recommendation").click();

@@ -172,7 +172,7 @@ class WizardIT extends BrowserTest {
 		page.getByLabel("Cluster name").fill("orders");
 		page.locator("#hosts-0-address").fill("198.51.100.7");
 		page.locator("#back").click();
-		page.getByText("Change the answers").click();
+		page.getByText("1. Questions").click();
 		page.locator("#hosts-three").check();
 		page.getByText("Show the recommendation").click();
 		enterHosts(page);
@@ -202,7 +202,7 @@ class WizardIT extends BrowserTest {
 							.getBytes(StandardCharsets.UTF_8)));
 			page.getByText("Open it in the wizard").click();
 			page.click("#back");
-			page.getByText("Change the answers").click();
+			page.getByText("1. Questions").click();
 			page.locator("#read-scaling-now").check();
 			if (script) {
 				page.waitForURL("**read-scaling=now*");

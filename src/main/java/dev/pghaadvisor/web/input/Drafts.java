@@ -38,6 +38,10 @@ public class Drafts {
 		this.advisor = advisor;
 	}
 
+	public Draft ofLink(MultiValueMap<String, String> query) {
+		return ofLink(GivenAnswers.of(this.advisor.questionnaire(), AssumptionForm.without(query)), query);
+	}
+
 	public Draft ofLink(GivenAnswers given, MultiValueMap<String, String> query) {
 		return draft(given, HostTable.of(new LinkedMultiValueMap<>()), query,
 				this.advisor.consult(given.onPage(), given.built()), List.of());

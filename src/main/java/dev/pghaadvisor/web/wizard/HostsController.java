@@ -1,11 +1,8 @@
 package dev.pghaadvisor.web.wizard;
 
-import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.web.files.Downloads;
 import dev.pghaadvisor.web.files.FileLinks;
 import dev.pghaadvisor.web.files.FilesPage;
-import dev.pghaadvisor.web.input.AssumptionForm;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.GivenAnswers;
@@ -31,16 +28,13 @@ import org.springframework.web.server.ResponseStatusException;
 @Controller
 class HostsController {
 
-	private final Questionnaire questionnaire;
-
 	private final Drafts drafts;
 
 	private final HostsPage page;
 
 	private final Downloads downloads;
 
-	HostsController(Advisor advisor, Drafts drafts, HostsPage page, Downloads downloads) {
-		this.questionnaire = advisor.questionnaire();
+	HostsController(Drafts drafts, HostsPage page, Downloads downloads) {
 		this.drafts = drafts;
 		this.page = page;
 		this.downloads = downloads;
@@ -54,8 +48,7 @@ class HostsController {
 	@GetMapping(HostsPage.ROUTE)
 	String start(@RequestParam MultiValueMap<String, String> query, Model model) {
 		model.addAttribute("examples", true);
-		return this.page
-			.show(this.drafts.ofLink(GivenAnswers.of(this.questionnaire, AssumptionForm.without(query)), query), model);
+		return this.page.show(this.drafts.ofLink(query), model);
 	}
 
 	@PostMapping(path = HostsPage.ROUTE, consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)

@@ -3,7 +3,6 @@ package dev.pghaadvisor.web.wizard;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-import dev.pghaadvisor.advice.Demo;
 import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.web.files.MainConfig;
@@ -67,7 +66,6 @@ public class HostsPage {
 		model.addAttribute("form", form(draft, plan, submitted));
 		model.addAttribute("configs", draft.errors().isEmpty() ? MainConfig.of(plan) : List.of());
 		model.addAttribute("smallZip", SmallZip.of(draft.recommendation()));
-		model.addAttribute("demo", new Demo(plan));
 		model.addAttribute("playbooks", plan.shape().platform().installed());
 		return "hosts";
 	}

@@ -56,6 +56,18 @@ class AdvicePageTests {
 	}
 
 	@Test
+	void theDemoHasItsOwnPageWithoutTheHostsForm() {
+		assertThat(this.mvc.get().uri("/advice?pooler=session")).bodyText()
+			.contains("href=\"/advice/demo?pooler=session\"");
+		assertThat(this.mvc.get().uri("/advice/demo?pooler=session")).bodyText()
+			.containsSubsequence("id=\"zip-demo\"", "docker compose up", "The demo has no PgBouncer.")
+			.doesNotContain("type=\"text\"");
+		assertThat(withHosts("/advice/demo")).bodyText().contains("value=\"10.8.0.12\"", "id=\"zip-demo\"");
+		assertThat(this.mvc.get().uri("/advice/demo?platform=kubernetes"))
+			.hasRedirectedUrl("/advice?platform=kubernetes");
+	}
+
+	@Test
 	void missingAnswersAreMarkedAsAssumed() {
 		assertThat(this.mvc.get().uri("/advice/details")).bodyText().contains("(default)");
 		assertThat(this.mvc.get().uri("/advice/details?criticality=revenue")).bodyText()
@@ -65,7 +77,7 @@ class AdvicePageTests {
 	@Test
 	void blockedAdviceShowsFixesFirstAndNoWeights() {
 		assertThat(this.mvc.get().uri("/advice?host-failures=two&hosts=two")).bodyText()
-			.containsSubsequence("Change the answers", "What would change it", "id=\"share\"")
+			.containsSubsequence("1. Questions", "What would change it", "id=\"share\"")
 			.doesNotContain("favour simple", "favour full");
 	}
 

@@ -19,6 +19,7 @@ const pool = open('${entry.jdbcHosts()}');
 exports.connect = () => pool.connect();
 @else
 // node-postgres takes no list of hosts. This asks each host, and starts with the last leader.
+// The connection timeout also limits the wait for a free client, so a busy pool causes the error below too.
 let pools = ['${String.join("', '", entry.targets())}'].map(open);
 exports.connect = async () => {
   let cause;

@@ -3,21 +3,21 @@
 !{var view = host.view();}
 !{var replica = "[ -e " + view.postgresDataDir() + "/standby.signal ] || ";}
 @if(host.postgresql())
-await patroni ${view.curlToPatroni()} -fsS -m 5 -o /dev/null "${view.urls().patroni("$address")}/read-only"
+await patroni role
 @if(view.addOns().pooled())
 # The leader creates PgBouncer's role.
-${replica}await patroni su - postgres -c 'psql -XAtc "\dn pooler_auth" | grep -q . || psql -X -v ON_ERROR_STOP=1 -f /etc/patroni/pooler.sql'
+${replica}await patroni timeout 60 su - postgres -c 'psql -XAtc "\dn pooler_auth" | grep -q . || psql -X -v ON_ERROR_STOP=1 -f /etc/patroni/pooler.sql'
 systemctl enable --now pgbouncer pg-ha-pooler.path
 @endif
 @endif
 @if(view.is(Role.PGBACKREST) || view.addOns().s3() && host.postgresql())
 # This can take several tries, because the leader's attempts to archive WAL hold the same lock.
-${host.postgresql() ? replica : ""}await pgbackrest su - postgres -c "pgbackrest --stanza=${view.cluster()} stanza-create"
+${host.postgresql() ? replica : ""}await pgbackrest timeout 60 su - postgres -c "pgbackrest --stanza=${view.cluster()} stanza-create"
 systemctl -q is-enabled pg-ha-backup.timer || timeout 1800 systemctl start pg-ha-backup.service ||
 	fail "the first backup didn't finish: read journalctl -u pg-ha-backup"
 systemctl enable --now pg-ha-backup.timer
 @endif
 @if(host.postgresql())
-!{var list = "patronictl -c " + view.platform().paths().patroni() + " list";}
-timeout 60 ${view.etcd().existing() ? "sh -ac '. /etc/patroni/etcd/environment; " + list + "'" : list}
+ctl list
+@template.watchdog.state(host = view)
 @endif

@@ -1,10 +1,20 @@
-@param dev.pghaadvisor.bundle.Cluster cluster
+@import dev.pghaadvisor.bundle.Cluster
+@param Cluster cluster
+!{boolean el = cluster.platform().enterpriseLinux();}
 #!/bin/sh
 # Installs a host of the cluster ${cluster.name()}. Run it there as root, next to a copy of the host's folder from hosts/.
 #   sh install.sh          checks the host, installs the packages and files, and starts the services
 #   sh install.sh finish   waits for the cluster and completes it, once the first command has run on every host
 #   sh install.sh files    only copies the files, for containers and your own automation
 # You can repeat the first two, also after an interruption. They never restart an installed host's services.
+#
+# The advisor prints these commands for a change to a running cluster. You can repeat them too.
+#   sh install.sh check FILE...              checks the new files, and that this member leads or streams
+#   sh install.sh apply FILE...              checks the new files, replaces the old ones and reloads their services
+#   sh install.sh set JSON                   changes the settings that Patroni keeps in etcd
+#   sh install.sh restart replica            restarts PostgreSQL if this is a replica that needs it
+#   sh install.sh restart leader MEMBER...   does the same for the leader, once those members stream
+#   sh install.sh list                       lists the members
 set -eu
 umask 022
 PATH=$PATH:/usr/sbin:/sbin
@@ -13,22 +23,32 @@ state=/var/lib/pg-ha/install
 host=install.sh
 refused=
 
-note() { echo "$host: $*" >&2; }
-complain() { note "$@"; refused=yes; }
-fail() { note "$@"; exit 1; }
-addresses() { ip -4 -o address | awk '$2 != "lo" { print $4 " on " $2 }'; }
+note() { echo "$host: note: $*" >&2; }
+complain() { echo "$host: $*" >&2; refused=yes; }
+fail() { complain "$@"; exit 1; }
+refuse_if_any() { [ -z "$refused" ] || fail "nothing was changed"; }
 
 find_host() {
-	for address in $(addresses | cut -d/ -f1); do
-		case $address in
-		@for(var host : cluster.hosts())
-		${host.address()}) host='${host.name()}'; return ;;
-		@endfor
-		esac
-	done
-	fail "this host has $(addresses | paste -sd,), which is none of the cluster's addresses: enter the correct ones in the advisor and regenerate the files"
+${Cluster.indented(cluster.ofFirstHost("host/addresses"))}
+	case ", $addresses" in
+	@for(var host : cluster.hosts())
+	*", ${host.address()}/"*) host='${host.name()}' address=${host.address()} ;;
+	@endfor
+	*) fail "this host has $addresses, which is none of the cluster's addresses: enter the correct ones in the advisor and regenerate the files" ;;
+	esac
 }
 
+### Check a new host
+
+check_distribution() {
+${Cluster.indented(cluster.ofFirstHost("host/distribution"))}
+}
+
+@if(cluster.keepalived())
+@template.keepalived.probe(host = cluster.hosts().get(0))
+
+${""}
+@endif
 check_host() {
 ${cluster.byHost("config_check")}
 }
@@ -38,6 +58,7 @@ ${cluster.byHost("config_postgresql")}
 }
 
 check_unused() {
+${cluster.byHost("config_ports")}
 	data=$(find /var/lib/etcd/ /var/lib/pgbackrest/ -maxdepth 3 '(' -name member -o -name backup.info ')' 2>/dev/null | head -n 1)
 	[ -z "$data" ] || complain "$(dirname "$data") contains data: use a new host. If you don't need the data, delete that folder"
 	for service in patroni etcd haproxy keepalived pgbouncer; do
@@ -45,6 +66,25 @@ check_unused() {
 	done
 }
 
+@if(el)
+# A newer OpenSSL beside an old OpenSSH stops sshd. dnf waits for its own lock.
+check_packages() {
+	dnf -qy check-update openssl-libs >/dev/null ||
+		complain "OpenSSL is out of date, or dnf can't read its repositories: run dnf -y upgrade, and reboot"
+}
+@else
+@template.packages.update()
+check_packages() {
+${Cluster.indented(cluster.ofFirstHost("packages/refresh"))}
+}
+@endif
+
+
+### Install it
+
+@if(!el)
+@template.packages.apt_install()
+@endif
 install_packages() {
 ${cluster.byHost("config_packages")}
 }
@@ -53,58 +93,98 @@ create_folders() {
 ${cluster.byHost("config_folders")}
 }
 
-# Calls one of the next three functions with each file's owner, group, mode and path.
+# Calls one of the next four functions with each file's owner, group, mode and path.
 each_file() {
 ${cluster.byHost("config_files")}
 }
 require() { [ -e "$folder$4" ] || fail "$folder$4 is missing: run sh prepare.sh on your machine, and copy hosts/$host here again"; }
 copy() { install -D -o "$1" -g "$2" -m "$3" "$folder$4" "$4"; }
+validate() { check_file "$4"; }
 compare() { cmp -s "$folder$4" "$4" || complain "$4 differs from $folder$4, but this script doesn't change an installed host"; }
+
+@template.bundle.config_checkers(cluster = cluster)
+
 
 set_up_system() {
 ${cluster.byHost("config_system")}
 }
 
+@if(el)
+allow() {
+	what=$1
+	shift
+	for source; do firewall-cmd -q --permanent --add-rich-rule="rule family=ipv4 source address=$source $what accept"; done
+}
+
+open_ports() {
+${cluster.byHost("config_firewalld")}
+	firewall-cmd -q --reload
+}
+
+${""}
+@endif
 list_services() {
 ${cluster.byHost("config_start")}
 }
+
+### Wait for the cluster
 
 # await SERVICE COMMAND...: repeats the command until it succeeds, for up to three minutes.
 await() {
 	awaited=$1 deadline=$(($(date +%s) + 180))
 	shift
-	until said=$(timeout 60 "$@" 2>&1); do
+	until said=$("$@" 2>&1); do
 		[ "$(date +%s)" -lt "$deadline" ] ||
-			fail "$awaited isn't ready after three minutes ($said). Check that sh install.sh has run on every host, and read journalctl -u $awaited"
+			fail "$awaited isn't ready after three minutes ($said). Check that every host is installed, read journalctl -u $awaited, and repeat this command"
 		sleep 2
 	done
 }
+
+@template.bundle.config_members(cluster = cluster)
+
 
 finish() {
 ${cluster.byHost("config_finish")}
 }
 
-case $* in "" | finish | files) ;; *) fail "usage: sh install.sh [finish | files]" ;; esac
+### Change a running cluster
+
+@template.bundle.config_change(cluster = cluster)
+
+
+### Start here
+
+case $* in
+"" | finish | files | check | "check "* | "apply "* | "set {"* | "restart replica" | "restart leader "* | list) ;;
+*) fail "usage: sh install.sh [finish | files]. The top of the script lists the commands for a change" ;;
+esac
 [ "$(id -u)" -eq 0 ] || fail "run this as root"
 find_host
 list_services
 folder=./$host
-[ ! -d "hosts/$host" ] || folder=hosts/$host
+[ -d "$folder/etc" ] || [ ! -d "hosts/$host" ] || folder=hosts/$host
+verb=@raw${1:-}@endraw
+[ $# -eq 0 ] || shift
 
-case $* in
+case $verb in
 "")
+	check_distribution
+	refuse_if_any
 	check_host
 	[ -e $state/copied ] || check_postgresql
 	[ -e $state/begun ] || check_unused
 	each_file require
 	[ ! -e $state/copied ] || each_file compare
-	[ -z "$refused" ] || fail "nothing was changed"
+	[ -e $state/copied ] || [ -n "$refused" ] || check_packages
+	refuse_if_any
 	if [ ! -e $state/copied ]; then
 		mkdir -p $state
 		touch $state/begun
 		install_packages
 		create_folders
 		each_file copy
+		each_file validate
+		[ -z "$refused" ] || fail "no service was started"
 		set_up_system
 		touch $state/copied
 	fi
@@ -123,4 +203,17 @@ files)
 	create_folders
 	each_file copy
 	;;
+check)
+	check_change "$@"
+	case $services in *patroni*) role >/dev/null || fail "nothing was changed. Read journalctl -u patroni, and fix this member first" ;; esac
+	echo "$host passes its checks. After the change, delete the copy in $folder, which has secrets."
+	;;
+apply)
+	check_change "$@"
+	apply "$@"
+	echo "$host has applied $*"
+	;;
+set) printf %s "$1" | ctl edit-config --quiet --force --apply - ;;
+restart) restart "$@" ;;
+list) ctl list ;;
 esac

@@ -1,5 +1,6 @@
 @import dev.pghaadvisor.bundle.HostFiles
 @import dev.pghaadvisor.forecast.Scenario
+@import dev.pghaadvisor.plan.settings.Watchdog
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var platform = cluster.platform();}
 !{boolean el = platform.enterpriseLinux();}
@@ -9,7 +10,7 @@
 # ${cluster.name()}: PostgreSQL ${platform.postgresql()} on ${el ? "RHEL, Rocky or AlmaLinux " + platform.distribution().release() : platform.title()}
 
 @if(el)
-**Config files only, never installed on RHEL.** The files pass the validators of Debian's builds of these programs. No one has run `install.sh` against RHEL's packages or its SELinux policy, so try it on test hosts first. There are no exporters.
+**Never installed on RHEL.** `install.sh` has only run on Debian hosts with firewalld, RHEL's paths, and stand-ins for dnf and SELinux's tools. Try it on test hosts first. There are no exporters.
 @else
 **Config files only.** Install them with `install.sh`, or with your own automation. `report.html` explains the design.${platform.pgdg() ? " The script was only tested with Debian's own packages, so try it on test hosts first." : ""}
 @endif
@@ -44,13 +45,13 @@ On your machine:
 ```sh
 sh prepare.sh
 @for(HostFiles host : cluster.hosts())
-scp -rp ${cluster.ssh().options(host.name())}install.sh hosts/${host.name()} ${cluster.ssh().copyTo(host.name())}:
+${cluster.ssh().copy(host.name())}
 @endfor
 ```
 
 ## 2. Install
 
-The hosts must be new, with no PostgreSQL or etcd data. The settings assume **${cluster.plan().inventory().databaseMemoryGb()} GB of RAM** per database host${cluster.keepalived() ? ", and the interface " + cluster.interfaces() : ""}. `install.sh` checks that and the host's address before it changes anything.
+The hosts must be new, with no PostgreSQL or etcd data. The settings assume **${cluster.plan().inventory().databaseMemoryGb()} GB of RAM** per database host${cluster.keepalived() ? ", and the interface " + cluster.interfaces() : ""}. `install.sh` checks that, the host's system and its ports before it changes anything.
 
 The database and its WAL share `${el ? "/var/lib/pgsql" : "/var/lib/postgresql"}`, so give that file system the space that the report lists for both.${cluster.plan().shape().backupsOnWitness() ? " The backup host also runs etcd, so first mount a separate disk there at `/var/lib/pgbackrest`." : ""}${cluster.addOns().backupHost() ? " The database hosts and the backup host all need the same pgBackRest version." : ""}
 
@@ -76,6 +77,11 @@ On ${all}:
 ```sh
 sh install.sh finish
 ```
+
+@if(cluster.plan().watchdog() != Watchdog.NONE)
+**The watchdog resets the leader's host if Patroni stalls for ${cluster.plan().patroni().ttl() - Watchdog.MARGIN} s.** That command says whether it can be armed. A VM snapshot can cause such a stall, so disarm the watchdog with `patronictl pause` first, and run `patronictl resume` afterwards.
+@endif
+${""}
 
 @if(cluster.plan().balancer() != null)
 @template.balancer.readme_entry(cluster = cluster)
@@ -140,9 +146,6 @@ Once the replicas stream again and have caught up, return to strict mode:
 @endif
 @if(!cluster.plan().inventory().databaseRoles().isEmpty())
 - Create your additional roles and their databases on the leader. Their `pg_hba` lines exist, and `secrets/roles/` has passwords for them.
-@endif
-@if(el && cluster.plan().postgres().settings().stream().anyMatch((setting) -> setting.name().equals("shared_preload_libraries")))
-- Install the packages for `${cluster.plan().postgres().value("shared_preload_libraries")}` before you start Patroni.
 @endif
 ${""}
 @template.bundle.git(cluster = cluster)

@@ -17,8 +17,7 @@ systemctl mask postgresql@.service
 @endif
 # Completes an interrupted run.
 dpkg --configure -a || true
-apt-get update
-apt-get install -y --fix-broken --no-install-recommends ${String.join(" ", host.packages())}
+apt_install --fix-broken ${String.join(" ", host.packages())}
 # Automatic updates would restart all hosts at about the same time.
 apt-mark hold ${String.join(" ", held)}
 @if(!started.isEmpty() || host.packages().contains("pgbackrest"))

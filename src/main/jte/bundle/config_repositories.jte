@@ -4,6 +4,14 @@
 !{var release = platform.distribution().release();}
 !{boolean mirror = platform.source() == Platform.Source.MIRROR;}
 @if(platform.enterpriseLinux())
+First update each host. On an older image, the cluster's packages would update OpenSSL without OpenSSH, which stops `sshd`.
+
+On every host:
+
+```sh
+dnf -y upgrade && reboot
+```
+
 HAProxy and Keepalived must come from AppStream. PGDG's extras have newer versions, which these files weren't written for, so only take etcd from there.
 
 @if(mirror)

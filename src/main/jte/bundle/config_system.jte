@@ -6,14 +6,12 @@ restorecon -Ri /etc /var/lib/pgsql /var/lib/etcd /usr/libexec/keepalived
 # Without this, SELinux stops HAProxy from binding its ports and reaching PostgreSQL.
 setsebool -P haproxy_connect_any on
 @endif
+# firewalld only allows SSH on port 22, so add sshd's ports before its first start.
+if ! systemctl -q is-active firewalld; then
+	for port in $(sshd -T | sed -n 's/^listenaddress [^ ]*:\([0-9]*\).*/\1/p' | sort -u); do firewall-offline-cmd --add-port="$port/tcp"; done
+fi
 systemctl enable --now firewalld
-@for(var rule : host.view().plan().inbound(host.view().host()))
-@for(String source : rule.sources())
-firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address=${source} ${rule.protocol().equals("vrrp") ? "protocol value=vrrp" : "port port=" + rule.port() + " protocol=tcp"} accept'
-@endfor
-@endfor
-firewall-cmd --reload
-sysctl --system
+open_ports
 @else
 # Keeps a library's update from restarting the cluster.
 mkdir -p /etc/needrestart/conf.d
@@ -25,6 +23,6 @@ for network in $(networkctl status --full ${host.view().networkInterface()} 2>/d
 	printf '[Network]\nKeepConfiguration=static\n' >"/etc/systemd/network/$network.d/60-pg-ha.conf"
 done
 @endif
-systemctl restart systemd-sysctl
 @endif
+systemctl restart systemd-sysctl
 systemctl daemon-reload

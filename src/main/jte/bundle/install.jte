@@ -63,6 +63,10 @@ place() {
 	echo "file $1"
 }
 
+@template.packages.update()
+@template.packages.apt_install()
+
+
 # Install the packages, but don't let them start or restart anything.
 @for(PlacedFile file : host.early())
 place ${file.path()} ${file.owner()} ${file.group()} ${file.shortMode()} '${file.check()}' '${file.then()}'
@@ -92,12 +96,9 @@ if [ -n "$missing" ]; then
 	trap 'exit 130' HUP INT TERM
 	printf '#!/bin/sh\n# pg-ha\nexit 101\n' >"$policy"
 	chmod 755 "$policy"
-	# Another apt process might briefly hold the lock.
-	apt-get update || { sleep 30 && apt-get update; }
+	update || die "apt-get update failed: $said"
 	# shellcheck disable=SC2086 # a list of names
-	# Waits up to ten minutes if an interrupted run is still installing packages.
-	DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends -o DPkg::Lock::Timeout=600 \
-		-o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold $missing
+	apt_install $missing
 	restore
 	trap - EXIT HUP INT TERM
 	changed=yes

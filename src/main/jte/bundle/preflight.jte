@@ -26,14 +26,11 @@ refuse_if_any() {
 }
 
 [ "$(id -u)" -eq 0 ] || complain "run this as root"
-# shellcheck source=/dev/null
-. /etc/os-release
-[ "@raw${ID:-} ${VERSION_CODENAME:-}@endraw" = "${host.view().platform().distribution().system()} ${host.view().platform().distribution().suite()}" ] ||
-	complain "these files are for ${host.view().platform().title()}, but this host runs @raw${PRETTY_NAME:-unknown}@endraw"
+@template.host.distribution(host = host.view())
 # Stop here, because the remaining checks would be meaningless.
 refuse_if_any
 
-addresses=$(ip -4 -o addr show | awk '$2 != "lo" { print $4 " on " $2 }' | paste -sd, - | sed 's/,/, /g')
+@template.host.addresses()
 if ! ip -4 -o addr show | grep -qF ' ${host.address()}/'; then
 	complain "this host does not have the address ${host.address()}, only $addresses. Enter the correct address in the advisor and regenerate the files, or run this script on the right host"
 @if(!host.view().others(Role.POSTGRESQL).isEmpty())

@@ -1,5 +1,5 @@
 @import dev.pghaadvisor.component.Packages
-@import dev.pghaadvisor.plan.network.Ports
+@import dev.pghaadvisor.bundle.Cluster
 @param dev.pghaadvisor.bundle.HostFiles host
 !{var moving = host.view().platform().pgdg() || host.view().platform().distribution().testing();}
 # The files were written for these versions. In other versions, the same setting might mean something
@@ -53,7 +53,7 @@ fi
 found=$(packages)
 # apt might not have read its package lists yet.
 if [ "$(printf %s "$found" | grep -vc " (none)$")" -lt "$(echo "$versions" | wc -w)" ]; then
-	update || complain "apt-get update failed: run it and fix the problem that it reports"
+${Cluster.indented(host.render("packages/refresh"))}
 	found=$(packages)
 fi
 for pair in $versions; do
@@ -80,20 +80,6 @@ for pair in $versions; do
 	esac
 done
 
-# The cluster's ports must be free, or used by a program whose files are about to be replaced.
 if [ ! -d "$claim" ]; then
-	@if(!host.view().guardedPorts().contains(","))
-	# shellcheck disable=SC2043 # other hosts have more ports
-	@endif
-	for port in ${host.view().guardedPorts().replace(",", "")}; do
-		listener=$(ss -Hltnp "sport = :$port" | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1)
-		@if(host.postgresql())
-		# The check for another PostgreSQL covers this port.
-		[ "$port" != ${Ports.POSTGRESQL} ] || continue
-		@endif
-		case $listener in
-		"" | etcd | patroni | haproxy | keepalived${host.view().addOns().pooled() ? " | pgbouncer" : ""}${host.view().addOns().monitoring() ? " | prometheus-*" : ""}) ;;
-		*) complain "port $port is used by $listener: stop that program, or use another host" ;;
-		esac
-	done
+${Cluster.indented(host.render("host/ports"))}
 fi

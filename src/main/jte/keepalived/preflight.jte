@@ -1,21 +1,6 @@
-@import dev.pghaadvisor.plan.shape.Role
 @param dev.pghaadvisor.bundle.HostFiles host
+!{var installed = "[ \"$known\" = \"$record\" ] || [ \"$purpose\" = reshape ]";}
 @if(host.view().keepalived())
-# With the wrong interface, the network wouldn't learn that the VIP has moved. With the wrong prefix length, the host
-# would use the VIP as its source address.
-ours="${host.address()}/${host.view().vipPrefix()} on ${host.view().networkInterface()}"
-case ", $addresses," in
-*", $ours,"*)
-	# Another machine might already be using the VIP. When you replace a failed host, it is normal for another cluster
-	# host to have the VIP. An ARP probe (RFC 5227) doesn't affect the machine that has the address.
-	holder=$([ "$known" = "$record" ] || [ "$purpose" = reshape ] || python3 - ${host.view().networkInterface()} ${host.view().vip()} ${host.view().otherAddresses(Role.KEEPALIVED)} <<'PROBE'
-${host.inlineProgram("vip_holder")}
-PROBE
-	)
-	[ -z "$holder" ] || complain "the VIP ${host.view().vip()} is already used by the machine with the MAC address $holder: enter a free address and regenerate the files"
-	;;
-*)
-	complain "this host has $addresses, not $ours: enter the correct interface and prefix length for the VIP and regenerate the files"
-	;;
-esac
+@template.keepalived.probe(host = host)
+@template.keepalived.vip(host = host.view(), address = host.address(), installed = installed)
 @endif

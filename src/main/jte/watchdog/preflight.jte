@@ -14,7 +14,7 @@ elif [ "$(cat /sys/class/watchdog/watchdog0/identity 2>/dev/null)" = "Software W
 	complain "/dev/watchdog is the kernel's softdog, not a hardware watchdog. Unload softdog (modprobe -r softdog), or change the watchdog option and regenerate the files"
 fi
 @endif
-@if(host.view().plan().watchdog() == Watchdog.DEVICE)
+@if(host.view().plan().watchdog() == Watchdog.DEVICE && host.view().platform().installed())
 # A running leader that reads this setting steps down immediately, and no other member can take over (patroni, ha.py,
 # enforce_primary_role).
 if systemctl is-active --quiet patroni && ! grep -qs 'mode: "required"' /etc/patroni/config.yml; then

@@ -1,5 +1,7 @@
 """Prints the MAC address of a foreign machine that has the VIP. Arguments: INTERFACE VIP [OTHER_HOST...]"""
 
+from __future__ import annotations  # RHEL 9 has Python 3.9.
+
 import socket
 import struct
 import sys

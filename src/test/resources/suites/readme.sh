@@ -1,4 +1,27 @@
 # Installs the small zip with the commands in its README. The full bundle only supplies the addresses.
+# The hosts only accept the user ops, on port 2222.
+. "$suites/manual-change.sh"
+config=/etc/patroni/config.yml
+
+address() { case $1 in pg?) echo "192.0.2.1${1#pg}" ;; *) sed -n "/^    $1:/{n;s/.* //p}" ~/new/*/inventory.yml ;; esac; }
+on() { ssh -n -o ConnectTimeout=5 -p 2222 -l ops "$(address "$1")" sudo bash -c "$(printf %q "cd /; $2")"; }
+databases() { echo pg1 pg2 pg3; [ ! -e ~/added ] || echo pg4; }
+
+move_ssh() {
+	ssh -n "$(address "$1")" 'printf "Port 2222\nPermitRootLogin no\n" >/etc/ssh/sshd_config.d/lab.conf; systemctl restart ssh'
+	within 30 on "$1" true
+}
+prepare_host() { move_ssh "$1"; }
+
+# edit_answers FILE PYTHON: prints the file after that code has changed its answers or inventory.
+edit_answers() {
+	python3 - "$@" <<'END'
+import os, sys, yaml
+request = yaml.load(open(sys.argv[1]), yaml.BaseLoader)
+exec(sys.argv[2], {"os": os, **request})
+print(yaml.dump(request, sort_keys=False))
+END
+}
 
 # Prints each block of commands to ~/steps/NN, and the hosts of its "On ...:" line to ~/steps/NN.on.
 read_steps() {
@@ -10,12 +33,27 @@ read_steps() {
 		/^On .*:$/ { on = substr($0, 4, length($0) - 4); gsub(",", "", on) }' "$1"
 }
 
+run_step() { on "$2" "cd ~ops && timeout 600 sh -exc $(printf %q "$(cat "$1")")"; }
+
+# at_once COMMAND HOST...
+at_once() {
+	local host job jobs=()
+	for host in "${@:2}"; do $1 "$host" & jobs+=($!); done
+	for job in "${jobs[@]}"; do wait "$job"; done
+}
+
+# follow_readme [PYTHON]
 follow_readme() {
-	local step host small
-	cp ~/answers.yaml ~/small.yaml
+	local step small hosts
+	hosts=$(ls hosts)
+	at_once prepare_host $hosts
+	edit_answers answers.yaml "${1:-}
+for host in inventory['hosts']: host.update(sshUser='ops', sshPort=2222)
+if 'backupHostName' in inventory: inventory.update(backupHostSshUser='ops', backupHostSshPort=2222)" >~/small.yaml
 	lab bundle small configs
 	unzip -q ~/small.zip -d ~/small
 	small=$(echo ~/small/*)
+	ln -s "$small" ~/current
 	echo "= files in the zip: $(find "$small" -type f | wc -l)"
 	read_steps "$small/README.md"
 	for step in ~/steps/??; do
@@ -24,12 +62,8 @@ follow_readme() {
 		'your machine') (cd "$small" && sh -ex "$step"); try_mistakes ;;
 		*'own terminal') (cd "$small" && says 'CREATE TABLE' sh -c "timeout 15 sh $step || true"); within 240 settled ;;
 		'an application server') (cd "$small" && within 90 says '^ f$' env -i PATH="$PATH" sh -e "$step") ;;
-		*)
-			for host in $(cat "$step.on"); do
-				ssh "$(address "$host")" 'cat >step' <"$step"
-				on "$host" "cd ~ && timeout 600 sh -ex ~/step"
-			done
-			;;
+		'every host') at_once "run_step $step" $hosts ;;
+		*) at_once "run_step $step" $(cat "$step.on") ;;
 		esac
 	done
 	cp -r "$small/secrets" .
@@ -40,7 +74,7 @@ follow_readme() {
 }
 
 # turned_down MESSAGE COMMAND: the command must fail on pg1 with that message, and install nothing.
-turned_down() { says "$1" on pg1 "cd ~ && if $2 2>&1; then exit 1; fi; ! test -e /etc/patroni"; }
+turned_down() { says "$1" on pg1 "cd ~ops && if $2 2>&1; then exit 1; fi; ! test -e /etc/patroni"; }
 
 try_mistakes() {
 	turned_down usage 'sh install.sh finsh'
@@ -52,7 +86,7 @@ try_mistakes() {
 	turned_down 'contains data' 'mkdir -p /var/lib/postgresql/9/old; touch /var/lib/postgresql/9/old/PG_VERSION; sh install.sh'
 	on pg1 'rm -r /var/lib/postgresql/9'
 	# The README's command must complete a run that was interrupted among the packages.
-	on pg1 'cd ~ && { timeout 300 sh install.sh >first.log 2>&1 & timeout 120 sh -c "until grep -q ^Setting.up first.log; do sleep 0.2; done"; kill $!; }'
+	on pg1 'cd ~ops && { timeout 300 sh install.sh >first.log 2>&1 & timeout 120 sh -c "until grep -q ^Setting.up first.log; do sleep 0.2; done"; kill $!; }'
 	within 200 on pg1 '! pgrep -x "dpkg|apt-get" && ! test -e /var/lib/pg-ha/install/copied'
 }
 
@@ -60,16 +94,18 @@ repeat_installation() {
 	local host before processes='systemctl show -P MainPID etcd patroni haproxy keepalived pgbouncer'
 	for host in pg1 pg2 pg3; do
 		before=$(on $host "$processes")
-		on $host 'cd ~ && sh install.sh && sh install.sh finish'
+		on $host 'cd ~ops && sh install.sh && sh install.sh finish'
 		[ "$(on $host "$processes")" = "$before" ]
 	done
-	says 'differs' on pg1 'cd ~ && echo >>pg1/etc/patroni_env.conf && ! sh install.sh 2>&1'
+	says 'differs' on pg1 'cd ~ops && echo >>pg1/etc/patroni_env.conf && ! sh install.sh 2>&1'
 }
 
-members() { on pg1 'patronictl -c /etc/patroni/config.yml list -f tsv'; }
-settled() { [ "$(members | grep -c streaming)" = 2 ] && members | grep -qE '(Sync|Quorum) Standby'; }
+members() { on pg1 "patronictl -c $config list -f tsv"; }
+settled() { [ "$(members | grep -c streaming)" = $(($(databases | wc -w) - 1)) ] && members | grep -qE '(Sync|Quorum) Standby'; }
 healthy() { within 240 settled; within 60 sql 'SELECT 1'; }
 leader() { healthy; members | awk '/Leader/ { print $2 }'; }
+
+has_firewall() { says 'reject' on "$1" 'nft list table inet pg_ha'; }
 
 # Cuts the leader's power while a client writes. That host must come back by itself, with its firewall.
 lose_leader() {
@@ -81,6 +117,6 @@ lose_leader() {
 	stop_writer "power loss"
 	lab power-on "$dead"
 	[ "$(leader)" != "$dead" ]
-	says 'reject' on "$dead" 'nft list table inet pg_ha'
+	has_firewall "$dead"
 	says '^running$' on "$dead" 'systemctl is-system-running --wait'
 }

@@ -1,4 +1,4 @@
-# Installs the full design with a pooler and backups from the small zip with its README's commands, and fails over.
+# Installs the full design with a pooler and backups from the small zip with its README's commands, fails over, and applies manual changes.
 answers:
   criticality: internal
   rto: 30s

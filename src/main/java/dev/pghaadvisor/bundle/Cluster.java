@@ -78,7 +78,12 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 			.collect(Collectors.joining("", "case $host in\n", "esac")));
 	}
 
-	private static String indented(String lines) {
+	/** Renders a template that is the same for all hosts. */
+	public String ofFirstHost(String template) {
+		return this.hosts.get(0).render(template);
+	}
+
+	public static String indented(String lines) {
 		return lines.replaceAll("(?m)^(?=.)", "\t");
 	}
 

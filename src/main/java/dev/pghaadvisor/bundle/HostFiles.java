@@ -53,6 +53,11 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 		return Templates.snippets(List.of(service.component()), snippet, Map.of("host", this));
 	}
 
+	/** Renders a template as text, so that a script can indent it. */
+	public String render(String template) {
+		return Templates.render(template, this.view, Map.of()).strip();
+	}
+
 	/** Returns the source of a Python program that a script runs from standard input. */
 	public String inlineProgram(String name) {
 		return Programs.standalone(name).strip();

@@ -243,7 +243,7 @@ public final class HostView {
 
 	/** Quotes a word for the shell. */
 	public String shell(String text) {
-		return "'" + text.replace("'", "'\\''") + "'";
+		return Quoting.shell(text);
 	}
 
 	public String etcdDataDir() {

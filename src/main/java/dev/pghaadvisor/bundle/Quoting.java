@@ -15,6 +15,11 @@ final class Quoting {
 		return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
 	}
 
+	/** A word for the shell. */
+	static String shell(String text) {
+		return "'" + text.replace("'", "'\\''") + "'";
+	}
+
 	private static void rejectControlCharacters(String text) {
 		if (text.codePoints().anyMatch((c) -> Character.isISOControl(c) || c == 0x2028 || c == 0x2029)) {
 			throw new IllegalArgumentException("Control characters aren't allowed in a generated file");

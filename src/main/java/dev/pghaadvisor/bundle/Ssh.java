@@ -1,5 +1,8 @@
 package dev.pghaadvisor.bundle;
 
+import java.util.List;
+import java.util.stream.Collectors;
+
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.network.HostName;
@@ -35,9 +38,28 @@ public record Ssh(ClusterPlan plan) {
 		return this.plan.inventory().host(new HostName(host)).find(InventoryFields.HOST_SSH_USER);
 	}
 
+	/**
+	 * The command that copies the small zip's script and a host's folder to that host.
+	 */
+	public String copy(String host) {
+		return "scp -rp %sinstall.sh hosts/%s %s:".formatted(options(host), host, copyTo(host));
+	}
+
 	/** Address for scp, with brackets around an IPv6 address. */
 	public String copyTo(String host) {
 		return to(host).contains(":") ? "[" + to(host) + "]" : to(host);
+	}
+
+	/**
+	 * The command that runs the copied script as root. With a terminal, sudo can ask for
+	 * a password. The arguments are quoted for the shells on both ends.
+	 */
+	public String install(String host, String verb, List<String> arguments) {
+		String sudo = String.valueOf(user(host)).equals("root") ? "" : "sudo ";
+		return ("ssh -t " + options(host) + to(host) + " " + sudo + "sh install.sh " + verb).strip()
+				+ arguments.stream()
+					.map((word) -> " " + (word.matches("[\\w/.-]+") ? word : Quoting.shell(Quoting.shell(word))))
+					.collect(Collectors.joining());
 	}
 
 	/** Address as a YAML value. */

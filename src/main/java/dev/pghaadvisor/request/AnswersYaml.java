@@ -33,8 +33,8 @@ public final class AnswersYaml {
 
 	private BundleKind files = BundleKind.FULL;
 
-	private AnswersYaml(String name, byte[] bytes) {
-		this.root = this.yaml.read(name, FileText.of(bytes));
+	private AnswersYaml(String name, byte[] bytes, String pointer) {
+		this.root = this.yaml.read(name, FileText.of(bytes)).at(pointer);
 	}
 
 	/**
@@ -42,7 +42,12 @@ public final class AnswersYaml {
 	 * @throws IllegalArgumentException with the position of the first error
 	 */
 	public static AnswersYaml read(String name, byte[] bytes) {
-		AnswersYaml file = new AnswersYaml(name, bytes);
+		return read(name, bytes, "");
+	}
+
+	/** Reads the part of a larger file at a JSON pointer, such as {@code /old}. */
+	public static AnswersYaml read(String name, byte[] bytes, String pointer) {
+		AnswersYaml file = new AnswersYaml(name, bytes, pointer);
 		file.readParts();
 		if (!file.yaml.problems().isEmpty()) {
 			throw new IllegalArgumentException(Printable.seen(file.yaml.problems().get(0)));

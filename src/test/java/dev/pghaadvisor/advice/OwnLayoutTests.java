@@ -191,7 +191,7 @@ class OwnLayoutTests {
 		Bundle bundle = Components.bundle(recommendation.plan(), Map.of());
 
 		assertThat(rules(recommendation)).contains("config-files-only", "el-files-have-no-backups");
-		assertThat(bundle.file("README.md").text()).contains("Config files only, never installed on RHEL");
+		assertThat(bundle.file("README.md").text()).contains("Never installed on RHEL");
 		assertThat(bundle.file("install.sh").text()).contains("haproxy_connect_any", "protocol value=vrrp");
 		assertThat(bundle.file("hosts/h1/etc/patroni/patroni.yml").text()).contains("/usr/pgsql-17/bin",
 				"/var/lib/pgsql/17/patroni");

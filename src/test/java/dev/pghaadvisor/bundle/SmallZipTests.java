@@ -174,6 +174,17 @@ class SmallZipTests {
 			.text()).contains("Your mirror").doesNotContain("download.postgresql.org");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "17, pg_cron_17 timescaledb_17 pgaudit_17 pg_partman_17",
+			"15, pg_cron_15 timescaledb_15 pgaudit17_15" })
+	void enterpriseLinuxInstallsThePreloadedLibraries(String version, String packages) {
+		Recommendation rhel = ADVISOR.consult(
+				Map.of("platform", "rhel-9", "postgresql", version, "extensions", "preloaded"),
+				Map.of("preloadLibraries", List.of("pg_cron", "timescaledb", "pgaudit", "pg_partman_bgw")));
+		assertThat(WRITER.bundle(rhel).file("install.sh").text()).contains(packages,
+				"/usr/pgsql-" + version + "/lib/pg_cron.so");
+	}
+
 	private static void compare(Map<String, String> answers) {
 		Recommendation full = ADVISOR.consult(answers, Map.of());
 		if (!full.hasBundle() || !SmallZip.of(full).refusal().equals(Message.NONE)) {

@@ -62,9 +62,7 @@ public final class Extensions implements Component {
 
 	@Override
 	public void configure(HostView host, HostFiles.Builder files) {
-		if (!host.platform().enterpriseLinux()) {
-			install(host, files);
-		}
+		install(host, files);
 	}
 
 	@Override
@@ -73,7 +71,7 @@ public final class Extensions implements Component {
 			host.plan()
 				.inventory()
 				.get(InventoryFields.PRELOAD_LIBRARIES)
-				.forEach((library) -> library.packageFor(host.platform().postgresql()).ifPresent(files::packages));
+				.forEach((library) -> library.packageFor(host.platform()).ifPresent(files::packages));
 		}
 	}
 

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.questionnaire.Shown;
 
 /**
@@ -53,9 +54,15 @@ public record Library(String name, String source) {
 	 * Returns the package to install. The result is empty if no package is known, for
 	 * example for modules that ship with PostgreSQL.
 	 */
-	public Optional<String> packageFor(int postgresql) {
-		return this.source.isEmpty() ? Optional.ofNullable(PACKAGES.get(this.name))
-			.map((ending) -> "postgresql-" + postgresql + "-" + ending) : Optional.of(this.source);
+	public Optional<String> packageFor(Platform platform) {
+		if (!this.source.isEmpty()) {
+			return Optional.of(this.source);
+		}
+		// PGDG's RPMs are named after the extension. pgAudit 1.7 also has its own version
+		// in the name.
+		return Optional.ofNullable(PACKAGES.get(this.name))
+			.map((ending) -> platform.enterpriseLinux() ? (this.name.replace("_bgw", "") + "_" + platform.postgresql())
+				.replace("pgaudit_15", "pgaudit17_15") : "postgresql-" + platform.postgresql() + "-" + ending);
 	}
 
 	/** Returns whether the bundle knows where to get this library. */

@@ -1,13 +1,13 @@
 package dev.pghaadvisor.report.change;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,31 +15,28 @@ import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.BundleFile;
+import dev.pghaadvisor.bundle.ChangeCommands;
+import dev.pghaadvisor.bundle.Ssh;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.Role;
-import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A change to a cluster without playbooks. It only gets commands if it replaces files
- * that a reload applies, because nothing checks the cluster between the steps.
+ * that a reload applies, or adds a replica.
  */
 final class ManualChange {
 
-	/** What applies a file, by a pattern of its path. */
-	private static final Map<String, String> RELOADS = Map.of("/etc/patroni/[^/]+[.]yml",
-			" && systemctl reload patroni", "/etc/haproxy/haproxy.cfg",
-			" && haproxy -c -f /etc/haproxy/haproxy.cfg && systemctl reload haproxy", "/etc/keepalived/keepalived.conf",
-			" && systemctl reload keepalived", "/etc/pgbouncer/[^/]+", " && systemctl reload pgbouncer",
-			"/etc/pg-ha/firewall.nft", " && nft -f /etc/pg-ha/firewall.nft", "/etc/.*pgbackrest.conf",
-			" && systemctl try-restart pgbackrest", "/etc/systemd/.*", " && systemctl daemon-reload",
-			"/etc/sysctl.d/.*", " && sysctl --system", "/etc/.*[.]sh|/usr/.*", "");
+	/** The paths that install.sh can apply with a reload. */
+	private static final Pattern RELOADED = Pattern.compile("/etc/(patroni/[^/]+[.]yml|haproxy/haproxy[.]cfg|"
+			+ "keepalived/keepalived[.]conf|pgbouncer/[^/]+|pg-ha/firewall[.]nft|.*pgbackrest[.]conf|systemd/.*|"
+			+ "sysctl[.]d/.*|.*[.]sh)|/usr/.*");
 
 	private static final int CONTEXT = 2;
 
@@ -87,9 +84,11 @@ final class ManualChange {
 					.of(InventoryFields.S3_BUCKET, InventoryFields.S3_ENDPOINT, InventoryFields.EXTENSION_PACKAGES,
 							InventoryFields.PRELOAD_LIBRARIES, InventoryFields.LOGICAL_SLOTS)
 					.anyMatch(this::differs));
-		dangers.put("files", this.files.keySet()
-			.stream()
-			.anyMatch((path) -> reload(path).isEmpty() || !this.running.checksums().contains("  " + path + "\n")));
+		dangers.put("files",
+				this.files.keySet()
+					.stream()
+					.anyMatch((path) -> !RELOADED.matcher(FileChange.onHost(path)).matches()
+							|| !this.running.checksums().contains("  " + path + "\n")));
 		return dangers.entrySet()
 			.stream()
 			.filter(Map.Entry::getValue)
@@ -101,20 +100,24 @@ final class ManualChange {
 		return this.change.differs((plan) -> plan.inventory().find(field));
 	}
 
-	private static Optional<String> reload(String path) {
-		return RELOADS.entrySet()
+	/** The hosts whose firewalld rules differ. Those rules have no file of their own. */
+	private List<Host> withOtherRules() {
+		ClusterPlan then = this.change.then();
+		ClusterPlan now = this.change.now();
+		return then.allHosts()
 			.stream()
-			.filter((one) -> FileChange.onHost(path).matches(one.getKey()))
-			.map(Map.Entry::getValue)
-			.max(Comparator.naturalOrder());
+			.filter((host) -> now.shape().platform().enterpriseLinux() && now.allHosts().contains(host)
+					&& !then.inbound(host).equals(now.inbound(host)))
+			.toList();
 	}
 
 	List<Message> byHand() {
 		Map<String, Boolean> steps = new LinkedHashMap<>();
-		steps.put("one-at-a-time", true);
+		steps.put("chain", true);
 		steps.put("old-dir", !this.procedure.sameFolder());
-		steps.put("firewalld", this.change.now().shape().platform().enterpriseLinux());
-		steps.put("new-replica", !this.change.added().isEmpty());
+		steps.put("same-folder", this.procedure.sameFolder());
+		steps.put("old-rules", !withOtherRules().isEmpty());
+		steps.put("new-host", !this.change.added().isEmpty());
 		steps.put("roles", differs(InventoryFields.DATABASE_ROLES));
 		return danger().map(List::of)
 			.orElseGet(() -> steps.entrySet()
@@ -128,23 +131,21 @@ final class ManualChange {
 		if (danger().isPresent()) {
 			return List.of();
 		}
-		List<String> commands = new ArrayList<>(
-				List.of(this.procedure.sameFolder() ? "sh prepare.sh" : "sh prepare.sh --from OLD_DIR"));
-		// cat keeps the file's owner, mode and SELinux label.
-		this.files.forEach((path, host) -> commands
-			.add(ssh(host, "cat >" + FileChange.onHost(path) + reload(path).orElseThrow()) + " <" + path));
+		Map<String, List<String>> replaced = new TreeMap<>();
+		this.files.forEach((path, host) -> replaced.computeIfAbsent(host.name().value(), (name) -> new ArrayList<>())
+			.add(FileChange.onHost(path)));
+		names(withOtherRules())
+			.forEach((host) -> replaced.computeIfAbsent(host, (name) -> new ArrayList<>()).add("firewalld"));
 		Map<Object, @Nullable Object> patch = patch(this.running.shared(), this.wanted.shared());
-		if (!patch.isEmpty()) {
-			commands.add("printf %s '" + JsonMapper.shared().writeValueAsString(patch).replace("'", "'\\''") + "' | "
-					+ patronictl("edit-config --force --apply -"));
-		}
-		for (String role : restartOrder()) {
-			// Each member must first notice that it needs the restart.
-			commands.add("sleep 30 && " + patronictl(
-					"restart " + this.change.now().inventory().cluster() + " --force --pending --role " + role));
-		}
-		commands.add(patronictl("list"));
-		return commands;
+		return List.of(new ChangeCommands(new Ssh(this.change.now()), this.procedure.sameFolder(), replaced,
+				patch.isEmpty() ? "" : JsonMapper.shared().writeValueAsString(patch), restartOrder(),
+				names(this.change.keeping(Role.POSTGRESQL)), this.change.then().patroni().ttl(),
+				names(this.change.added()))
+			.chain());
+	}
+
+	private static List<String> names(List<Host> hosts) {
+		return hosts.stream().map((host) -> host.name().value()).toList();
 	}
 
 	/** A replica can't have lower limits than its leader. */
@@ -168,18 +169,6 @@ final class ManualChange {
 					(then.get(key) instanceof Map<?, ?> old && now.get(key) instanceof Map<?, ?> part)
 							? patch(old, part) : now.get(key)));
 		return patch;
-	}
-
-	private String patronictl(String arguments) {
-		Shape shape = this.change.now().shape();
-		return ssh(this.change.then().with(Role.POSTGRESQL).get(0),
-				"set -a; . /etc/patroni_env.conf; "
-						+ (shape.hasExistingEtcd() ? ". /etc/patroni/etcd/environment; " : "") + "patronictl -c "
-						+ shape.platform().paths().patroni() + " " + arguments);
-	}
-
-	private static String ssh(Host host, String command) {
-		return "ssh root@" + host.address() + " '" + command + "'";
 	}
 
 	String postgresql() {

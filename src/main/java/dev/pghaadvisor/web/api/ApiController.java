@@ -145,8 +145,9 @@ class ApiController {
 	}
 
 	@Operation(requestBody = @io.swagger.v3.oas.annotations.parameters.RequestBody(required = true,
-			content = @Content(mediaType = "application/json", schema = @Schema(implementation = DiffRequest.class))))
-	@PostMapping(path = "/diff", consumes = MediaType.APPLICATION_JSON_VALUE)
+			content = { @Content(mediaType = "application/json", schema = @Schema(implementation = DiffRequest.class)),
+					@Content(mediaType = "application/yaml", schema = @Schema(implementation = DiffRequest.class)) }))
+	@PostMapping(path = "/diff", consumes = { MediaType.APPLICATION_JSON_VALUE, MediaType.APPLICATION_YAML_VALUE })
 	ClusterChange diff(HttpServletRequest request) throws IOException {
 		List<ClusterRequest> sides = ApiRequest.readPair(request);
 		BundleKind files = sides.get(0).files();

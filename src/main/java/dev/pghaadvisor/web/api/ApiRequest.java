@@ -16,6 +16,8 @@ import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.web.server.FilesParameter;
+import dev.pghaadvisor.yaml.FileText;
+import dev.pghaadvisor.yaml.YamlReader;
 import jakarta.servlet.http.HttpServletRequest;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
@@ -66,8 +68,11 @@ final class ApiRequest {
 	 */
 	static ClusterRequest read(HttpServletRequest request) throws IOException {
 		byte[] bytes = body(request);
-		return MediaType.APPLICATION_YAML.isCompatibleWith(MediaType.parseMediaType(request.getContentType()))
-				? yaml(bytes) : json(tree(bytes));
+		return isYaml(request) ? yaml(bytes, "") : json(tree(bytes));
+	}
+
+	private static boolean isYaml(HttpServletRequest request) {
+		return MediaType.APPLICATION_YAML.isCompatibleWith(MediaType.parseMediaType(request.getContentType()));
 	}
 
 	/**
@@ -75,16 +80,28 @@ final class ApiRequest {
 	 * answers.yaml.
 	 */
 	static List<ClusterRequest> readPair(HttpServletRequest request) throws IOException {
-		JsonNode root = tree(body(request));
+		byte[] bytes = body(request);
+		JsonNode root = isYaml(request) ? yamlTree(bytes) : tree(bytes);
 		List<String> sides = List.of("old", "new");
 		if (root.size() != sides.size() || !sides.stream().allMatch(root::has)) {
 			throw new BadRequestException("The request doesn't match the documented format.",
 					List.of(new InputError("", "Exactly these two fields are required", sides)));
 		}
 		return sides.stream()
-			.map(root::path)
-			.map((side) -> side.isString() ? yaml(side.asString().getBytes(StandardCharsets.UTF_8)) : json(side))
+			.map((side) -> root.path(side).isString()
+					? yaml(root.path(side).asString().getBytes(StandardCharsets.UTF_8), "")
+					: isYaml(request) ? yaml(bytes, "/" + side) : json(root.path(side)))
 			.toList();
+	}
+
+	private static JsonNode yamlTree(byte[] bytes) {
+		YamlReader yaml = new YamlReader();
+		JsonNode root = yaml.read("body", FileText.of(bytes));
+		if (!yaml.problems().isEmpty()) {
+			throw new BadRequestException("The request doesn't match the documented format.",
+					List.of(new InputError("", Printable.seen(yaml.problems().get(0)), List.of("old", "new"))));
+		}
+		return root;
 	}
 
 	private static byte[] body(HttpServletRequest request) throws IOException {
@@ -97,9 +114,9 @@ final class ApiRequest {
 		}
 	}
 
-	private static ClusterRequest yaml(byte[] bytes) {
+	private static ClusterRequest yaml(byte[] bytes, String pointer) {
 		try {
-			return AnswersYaml.read(AnswersYaml.NAME, bytes).request();
+			return AnswersYaml.read(AnswersYaml.NAME, bytes, pointer).request();
 		}
 		catch (IllegalArgumentException ex) {
 			throw new BadRequestException("The body isn't a valid answers.yaml.",

@@ -2,7 +2,11 @@ package dev.pghaadvisor.lab.check;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.component.Components;
@@ -24,15 +28,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests preflight.sh with the real programs in an isolated network. */
+/** Tests both installers' checks with the real programs in an isolated network. */
 @Lab
 class PreflightIT {
 
 	/** A plan with hardware requirements that every test machine meets. */
-	private static final ClusterPlan PLAN = Persona.MONITORING
-		.plan(Map.of("databaseMemoryGb", 1, "databaseCores", 1, "walDiskGb", 1));
+	private static final Map<String, Integer> HARDWARE = Map.of("databaseMemoryGb", 1, "databaseCores", 1, "walDiskGb",
+			1);
 
-	/** Shell functions that give a host its own PostgreSQL. */
+	private static final ClusterPlan PLAN = Persona.MONITORING.plan(HARDWARE);
+
+	/** Shell functions that give a host its own PostgreSQL, or another flaw. */
 	private static final String SERVERS = """
 			cd /
 			debian() { pg_createcluster 17 main "$@" -- --no-sync >/dev/null; }
@@ -40,7 +46,12 @@ class PreflightIT {
 			create() { install -d -o postgres "$1"; runuser -u postgres -- /usr/lib/postgresql/17/bin/initdb -N "$1" >/dev/null 2>&1; }
 			run() { runuser -u postgres -- /usr/lib/postgresql/17/bin/pg_ctl start -D "$1" -l "$1/log" -o "-p $2" >/dev/null; }
 			mask() { ln -s /dev/null /etc/systemd/system/postgresql@.service; }
+			stub() { printf '#!/bin/sh\\n%s\\n' "$2" >/root/bin/$1; chmod 755 /root/bin/$1; }
+			listen() { python3 -m http.server $1 >/dev/null 2>&1 & echo $! >/root/pid; until ss -Hltn "sport = :$1" | grep -q .; do sleep 0.1; done; }
+			lock() { stub sleep :; stub apt-cache :; stub apt-get 'echo E: Could not get lock; exit 100'; }
 			install -d -o postgres /run/postgresql
+			# In a chroot, systemctl calls every service active.
+			mkdir -p /root/bin; stub systemctl false
 			""";
 
 	private static Enclosure enclosure;
@@ -66,6 +77,9 @@ class PreflightIT {
 							[ ! -e $pid ] || runuser -u postgres -- /usr/lib/postgresql/17/bin/pg_ctl stop -m immediate -D ${pid%/*}
 						done
 						rm -rf /etc/pg-ha /etc/postgresql/17 /var/lib/postgresql/17 /srv/data /etc/systemd/system/postgresql@.service
+						[ ! -e /root/pid ] || kill $(cat /root/pid)
+						rm -rf /root/pid /root/bin /root/pg1
+						ln -sf ../usr/lib/os-release /etc/os-release
 						""");
 	}
 
@@ -165,13 +179,6 @@ class PreflightIT {
 		host.script("ip link set eth7 down; ip link set eth7 name eth0; ip link set eth0 up").run().orThrow();
 	}
 
-	@Test
-	void aVipUsedByAnotherMachineIsRejected() {
-		network.plug("stranger", "192.0.2.100/24");
-		assertRefused("192.0.2.100 is already used by the machine with the MAC address ");
-		network.unplug("stranger");
-	}
-
 	/** This host replaces a failed one while the others keep running. */
 	@Test
 	void aVipOnAnotherClusterHostIsAccepted() {
@@ -256,40 +263,61 @@ class PreflightIT {
 
 	@Test
 	void reportsAllProblemsTogetherAndChangesNothing() {
-		host.script("mkdir -p /var/lib/etcd/main/member /var/lib/postgresql/17/patroni; "
-				+ "touch /var/lib/postgresql/17/patroni/PG_VERSION; "
-				+ "python3 -m http.server 8008 >/dev/null 2>&1 & echo $! >/root/pid; "
-				+ "until ss -Hltn 'sport = :8008' | grep -q .; do sleep 0.1; done")
-			.within(30)
-			.run()
-			.orThrow();
+		prepare(host, "mkdir -p /var/lib/etcd/main/member /var/lib/postgresql/17/patroni; "
+				+ "touch /var/lib/postgresql/17/patroni/PG_VERSION; listen 8008");
 		String before = listing();
 		assertRefused("/var/lib/etcd/main contains data from an earlier cluster",
 				"/var/lib/postgresql/17/patroni contains data from an earlier cluster", "port 8008 is used by python3");
 		assertThat(listing()).isEqualTo(before);
-		host.script("kill $(cat /root/pid); rm -r /root/pid /var/lib/etcd/main /var/lib/postgresql/17/patroni")
-			.run()
-			.orThrow();
+		prepare(host, "rm -r /var/lib/etcd/main");
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|',
+	@CsvSource(delimiter = '|', quoteCharacter = '"',
 			textBlock = """
-					debian; start                              | would disable PostgreSQL 17/main
-					debian -d /srv/data -p 5440; start         | pg_dropcluster --stop 17 main
-					debian -d /srv/data --start-conf manual    | would disable PostgreSQL 17/main
-					create /srv/data; run /srv/data 5432       | another server listens on port 5432
-					create /srv/data; run /srv/data 5440       | another server listens on port 5440
-					create /srv/data; mkdir /var/lib/postgresql/17; ln -s /srv/data /var/lib/postgresql/17/main | 17/main contains data
-					create /var/lib/postgresql/17/patroni      | contains data from an earlier cluster
+					debian; start                           | would disable PostgreSQL 17/main    | another host
+					debian -d /srv/data -p 5440; start      | pg_dropcluster --stop 17 main       | another host
+					debian -d /srv/data --start-conf manual | would disable PostgreSQL 17/main    | another host
+					create /srv/data; run /srv/data 5432    | another server listens on port 5432 | another host
+					create /srv/data; run /srv/data 5440    | another server listens on port 5440 | another host
+					create /srv/data; mkdir /var/lib/postgresql/17; ln -s /srv/data /var/lib/postgresql/17/main | 17/main contains data | another host
+					create /var/lib/postgresql/17/patroni   | contains data from an earlier cluster | another host
+					rm /etc/os-release; echo PRETTY_NAME=Arch >/etc/os-release | for Debian 13, but this host runs Arch | regenerate the files
+					listen 8008                             | port 8008 is used by python3        | stop that program
+					: a stranger has the VIP                | 192.0.2.100 is already used by the machine with the MAC address | enter a free address
+					stub systemctl '[ $1 = show ] && echo 30s' | systemd is using the watchdog (30s) | Remove RuntimeWatchdogSec
+					lock                                    | apt-get update failed (E: Could not get lock) | run it
 					""")
-	void bothInstallersRefuseANewDatabaseHost(String server, String complaint) throws IOException {
-		prepare(host, server);
-		Output full = preflight();
-		assertThat(full.failed()).isTrue();
-		assertThat(full.text().lines()).singleElement().asString().contains(complaint, "another host");
-		assertThat(smallZip(host, PLAN)).contains(full.text().strip());
-		assertThat(host.file("/etc/pg-ha")).doesNotExist();
+	void bothInstallersRefuseABadHost(String flaw, String cause, String nextStep) throws IOException {
+		ClusterPlan plan = cause.contains("watchdog") ? Persona.MONITORING.plan(Map.of("watchdog", "device"), HARDWARE)
+				: PLAN;
+		place(plan);
+		// With all of its files, only a check can stop the small zip's script.
+		Matcher files = Pattern.compile("(?m)\"[$]1\" .* (/\\S+)$").matcher(smallZip(plan));
+		prepare(host,
+				flaw + "\n"
+						+ files.results()
+							.map((file) -> "install -D /dev/null /root/pg1" + file.group(1))
+							.collect(Collectors.joining("\n")));
+		if (flaw.contains("stranger")) {
+			network.plug("stranger", "192.0.2.100/24");
+		}
+		String before = listing();
+		Output full = host.script("PATH=/root/bin:$PATH sh /root/preflight.sh -").within(60).run();
+		Output small = install(host, plan);
+		if (flaw.contains("stranger")) {
+			network.unplug("stranger");
+		}
+		place(PLAN);
+		// The last two flaws can cause these complaints too.
+		List<String> complaints = full.text()
+			.lines()
+			.filter((line) -> !line.matches(".*(/dev/watchdog|apt cannot find).*"))
+			.toList();
+		assertThat(complaints).singleElement().asString().contains(cause, nextStep);
+		assertThat(small.text()).contains(complaints.get(0), "nothing was changed");
+		assertThat(List.of(full, small)).allMatch(Output::failed);
+		assertThat(listing()).isEqualTo(before);
 	}
 
 	@Test
@@ -301,7 +329,7 @@ class PreflightIT {
 				Components.bundle(plan, Map.of()).file("hosts/witness1/preflight.sh").bytes());
 		prepare(witness, "debian; start");
 		assertThat(witness.script("sh /root/preflight.sh -").within(60).run().orThrow()).isEqualTo("claimed\n");
-		assertThat(smallZip(witness, plan).lines()).singleElement().asString().contains("is missing");
+		assertThat(install(witness, plan).text().lines()).singleElement().asString().contains("is missing");
 		prepare(witness, "pg_ctlcluster 17 main stop");
 		network.unplug("witness1");
 	}
@@ -329,16 +357,14 @@ class PreflightIT {
 		root.script(SERVERS + commands).within(180).run().orThrow();
 	}
 
-	/** The host's folder is missing, so the script always stops after its checks. */
-	private static String smallZip(Root root, ClusterPlan plan) throws IOException {
+	private static String smallZip(ClusterPlan plan) {
 		ClusterPlan small = Components.plan(plan.advice(), plan.shape().with(BundleKind.CONFIGS), plan.inventory());
-		Files.write(root.file("/root/install.sh"), Components.bundle(small, Map.of()).file("install.sh").bytes());
-		// In a chroot, systemctl calls every service active.
-		return root.script(
-				"mkdir -p /root/bin; ln -sf /bin/false /root/bin/systemctl; PATH=/root/bin:$PATH sh /root/install.sh")
-			.within(60)
-			.run()
-			.text();
+		return Components.bundle(small, Map.of()).file("install.sh").text();
+	}
+
+	private static Output install(Root root, ClusterPlan plan) throws IOException {
+		Files.writeString(root.file("/root/install.sh"), smallZip(plan));
+		return root.script("PATH=/root/bin:$PATH sh /root/install.sh").within(60).run();
 	}
 
 	private static void assertRefused(String... complaints) {
@@ -363,7 +389,12 @@ class PreflightIT {
 	}
 
 	private static String listing() {
-		return host.script("find /etc /var/lib /usr/local -xdev -printf '%p %m %u %s %T@\\n' | sort").run().orThrow();
+		// A running server changes the files in its data directory.
+		return host
+			.script("find /etc /var/lib /usr/local -xdev -path '/var/lib/postgresql/17/main/*' -prune "
+					+ "-o -printf '%p %m %u %s %T@\\n' | sort")
+			.run()
+			.orThrow();
 	}
 
 }

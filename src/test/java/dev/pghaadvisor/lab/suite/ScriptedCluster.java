@@ -34,10 +34,14 @@ import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Command;
 import dev.pghaadvisor.support.Output;
+import dev.pghaadvisor.web.Forms;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.test.web.servlet.assertj.MvcTestResult;
 import org.springframework.util.ClassUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A suite's machines. Scripts run on the admin's machine, and ask this class for what SSH
@@ -178,6 +182,7 @@ final class ScriptedCluster implements AutoCloseable {
 			}
 			case "update" -> update();
 			case "bundle" -> generate(name, (words.size() > 2) ? words.get(2) : "full");
+			case "change" -> change(name);
 			case "packages" -> this.servers.give("extra.tar",
 					Files.readAllBytes(Image.server(this.platform).extra(name, words.subList(2, words.size()))));
 			case "collector" -> ReviewStep.giveTools(this.servers);
@@ -198,6 +203,15 @@ final class ScriptedCluster implements AutoCloseable {
 			body.put("rulesVersion", request.rulesVersion());
 		}
 		this.servers.give(name + ".zip", Download.ofBody(this.application, body, files).zip());
+	}
+
+	/** Downloads the change from the admin's running.yaml to NAME.yaml as NAME.zip. */
+	private void change(String name) {
+		MvcTestResult result = Forms.post(this.application, "/change", "download", "yes", "running",
+				new String(this.servers.take("running.yaml"), StandardCharsets.UTF_8), "wanted",
+				new String(this.servers.take(name + ".yaml"), StandardCharsets.UTF_8));
+		assertThat(result).hasStatusOk().hasContentType("application/zip");
+		this.servers.give(name + ".zip", result.getResponse().getContentAsByteArray());
 	}
 
 	/**

@@ -73,18 +73,34 @@ class ChangePageTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
 			textBlock = """
-					do=settings&postgresqlSettings=work_mem = 9MB | systemctl reload patroni | --pending
-					do=settings&postgresqlSettings=max_connections = 800 | 500 → 800.*edit-config.*role replica.*role leader | unsafe
-					do=settings&postgresqlSettings=max_connections = 80 | role leader.*role replica | unsafe
-					do=add-host&name=db4&address=192.0.2.14 | on the new host only.*nft -f | root@192.0.2.14
-					do=full | unsafe by hand | ssh root
-					do=pooler&pooler=session | unsafe by hand | ssh root
+					do=settings&postgresqlSettings=work_mem = 9MB | 13 sudo sh install.sh check /etc/patroni/config.yml.*11 sudo sh install.sh apply | install.sh restart
+					do=settings&postgresqlSettings=max_connections = 800 | 500 → 800.*install.sh set.*13 sudo sh install.sh restart replica.*restart leader pg1 pg2 pg3 | unsafe
+					do=settings&postgresqlSettings=max_connections = 80 | restart leader.*restart replica | unsafe
+					do=add-host&name=db4&address=192.0.2.14 | Prepare the new host.*apply [^&]*firewall.nft.*14 sudo sh install.sh finish | 14 sudo sh install.sh apply
+					do=full | unsafe by hand | ssh -t
+					do=pooler&pooler=session | unsafe by hand | ssh -t
 					""")
 	void configsOnlyGetADiffAndManualCommandsUnlessThatIsUnsafe(String fields, String pattern, String absent) {
 		assertThat(post("files=configs&" + fields)).bodyText()
 			.containsPattern("(?s)" + pattern)
 			.contains("+++ new/hosts/pg1/")
 			.doesNotContain(absent, "ansible-playbook");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					{old: {answers: {}}, new: {answers: {}, inventory: {postgresqlSettings: {work_mem: 9MB}}}} | 200 | Change work_mem
+					{old: "answers: {}", new: "answers: {}"} | 200 | change.headline.nothing
+					{old: {answers: {}}, new: {answer: {}}} | 400 | 1:36: Unknown key 'answer'
+					{old: {answers: {}}} | 400 | Exactly these two fields
+					{old: [ | 400 | Not YAML
+					""")
+	void theApiComparesYaml(String body, int status, String text) {
+		assertThat(this.mvc.post().uri("/api/v1/diff").contentType(MediaType.APPLICATION_YAML).content(body))
+			.hasStatus(status)
+			.bodyText()
+			.contains(text);
 	}
 
 	@Test
@@ -100,7 +116,8 @@ class ChangePageTests {
 					running.replace("inventory:", "inventory:\n  postgresqlSettings: {work_mem: 9MB}"))
 			.getResponse()
 			.getContentAsByteArray());
-		assertThat(next.remove("CHANGE.txt")).contains("+    work_mem: \"9MB\"", "systemctl reload patroni");
+		assertThat(next.remove("CHANGE.txt")).contains("+    work_mem: \"9MB\"",
+				"install.sh apply /etc/patroni/config.yml");
 		assertThat(next).containsOnlyKeys(first.keySet());
 	}
 

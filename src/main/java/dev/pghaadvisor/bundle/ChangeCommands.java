@@ -1,0 +1,38 @@
+package dev.pghaadvisor.bundle;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The commands that change a cluster with the small zip's install.sh.
+ *
+ * @param files what to replace, by host
+ * @param shared the patch for the settings in etcd as JSON, or empty
+ * @param restarts the roles to restart, in order
+ * @param members the running database hosts
+ * @param ttl the running cluster's ttl in seconds
+ * @param added the new hosts
+ */
+public record ChangeCommands(Ssh ssh, boolean sameFolder, Map<String, List<String>> files, String shared,
+		List<String> restarts, List<String> members, int ttl, List<String> added) {
+
+	/** Returns one shell command, so that the first failure stops the rest. */
+	public String chain() {
+		return Templates.render("bundle/change_commands", Map.of("change", this))
+			.lines()
+			.filter((line) -> !line.isBlank())
+			.collect(Collectors.joining(" &&\n"));
+	}
+
+	/** The hosts that are checked before anything changes. */
+	public List<String> visited() {
+		return Stream.concat(this.members.stream(), this.files.keySet().stream()).distinct().toList();
+	}
+
+	public List<String> filesOf(String host) {
+		return this.files.getOrDefault(host, List.of());
+	}
+
+}

@@ -1,0 +1,54 @@
+@param dev.pghaadvisor.bundle.Cluster cluster
+!{boolean el = cluster.platform().enterpriseLinux();}
+check_change() {
+	for file; do
+		@if(el)
+		[ "$file" != firewalld ] || continue
+		@endif
+		[ -f "$file" ] || fail "$file isn't installed on this host, so nothing was changed"
+		require - - - "$file"
+		check_file "$file"
+	done
+	refuse_if_any
+}
+
+apply() {
+	# cat keeps the file's owner, mode and SELinux label.
+	for file; do ${el ? "[ \"$file\" = firewalld ] || " : ""}cat "$folder$file" >"$file"; done
+	for file; do
+		case $file in
+		@if(el)
+		firewalld) open_ports ;;
+		@else
+		*.nft) nft -f "$file" ;;
+		@endif
+		/etc/patroni/*.yml | /etc/haproxy/* | /etc/keepalived/*.conf | /etc/pgbouncer/*) systemctl reload "$(echo "$file" | cut -d/ -f3)" ;;
+		*/pgbackrest.conf) systemctl try-restart pgbackrest ;;
+		/etc/systemd/*) systemctl daemon-reload ;;
+		/etc/sysctl.d/*) systemctl restart systemd-sysctl ;;
+		esac
+	done
+}
+
+needs_no_restart() {
+	member=$(${cluster.view().curlToPatroni()} -fsS -m 5 "${cluster.urls().patroni("$address")}/patroni") && ! echo "$member" | grep -o '"pending_restart": true'
+}
+
+others_stream() {
+	streaming=$(query "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'") || return
+	for other; do
+		[ "$other" = "$host" ] || echo "$streaming" | grep -qxF "$other" || { echo "$other doesn't stream"; return 1; }
+	done
+}
+
+restart() {
+	await patroni role
+	[ "$said" = "$1" ] || return 0
+	! needs_no_restart >/dev/null || return 0
+	shift
+	await patroni others_stream "$@"
+	# patronictl exits with 0 even if the restart fails.
+	ctl restart --force --pending ${cluster.name()} "$host"
+	await patroni role
+	await patroni needs_no_restart
+}

@@ -1,0 +1,16 @@
+@import dev.pghaadvisor.plan.network.Ports
+@param dev.pghaadvisor.bundle.HostView host
+# The cluster's ports must be free. Other checks cover the programs that the cluster itself uses.
+@if(!host.guardedPorts().contains(","))
+# shellcheck disable=SC2043 # other hosts have more ports
+@endif
+for port in ${host.guardedPorts().replace(",", "")}; do
+	listener=$(ss -Hltnp "sport = :$port" | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1)
+	@if(host.postgresql())
+	[ "$port" != ${Ports.POSTGRESQL} ] || continue
+	@endif
+	case $listener in
+	"" | etcd | patroni | haproxy | keepalived${host.addOns().pooled() ? " | pgbouncer" : ""}${host.addOns().monitoring() ? " | prometheus-*" : ""}) ;;
+	*) complain "port $port is used by $listener: stop that program, or use another host" ;;
+	esac
+done

@@ -1,0 +1,73 @@
+package dev.pghaadvisor.report.change;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.review.Reviews;
+import dev.pghaadvisor.support.Command;
+import dev.pghaadvisor.support.Output;
+import dev.pghaadvisor.support.Requirement;
+import dev.pghaadvisor.support.Requires;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Runs a manual change's commands with stand-ins that print their arguments. */
+@Requires(Requirement.BASH)
+class ManualChangeTests {
+
+	private static final Advisor ADVISOR = Reviews.ADVISOR;
+
+	/** ssh passes its command through a second shell. */
+	private static final String STAND_INS = """
+			scp() { echo "scp $*"; }
+			sleep() { :; }
+			sh() { echo "$*"; [[ $* != *$FAILING* ]]; }
+			sudo() { echo -n 'sudo '; "$@"; }
+			ssh() { echo -n "ssh ${*:1:6} "; shift 6; eval "$*"; }
+			""";
+
+	@TempDir
+	private Path folder;
+
+	@Test
+	void theCommandsUseTheSshSettingsAndKeepTypedText() throws IOException {
+		assertThat(run("deploy", "never").orThrow()).containsSubsequence(
+				"scp -rp -o Port=2222 -o User=deploy install.sh hosts/db [2001:db8::5]:",
+				"ssh -t -o Port=2222 -o User=deploy 2001:db8::5 sudo install.sh check /etc/patroni/patroni.yml",
+				"install.sh apply", "\"log_line_prefix\":\"'$HOME' `id`; %m\"", "install.sh restart leader db");
+		assertThat(run("root", "never").orThrow()).contains("2001:db8::5 install.sh apply").doesNotContain("sudo");
+	}
+
+	@Test
+	void theFirstFailureStopsTheRest() throws IOException {
+		Output output = run("deploy", "check");
+		assertThat(output.failed()).isTrue();
+		assertThat(output.text().strip()).endsWith("install.sh check /etc/patroni/patroni.yml");
+	}
+
+	private Output run(String user, String failing) throws IOException {
+		List<String> commands = Changes
+			.between(ADVISOR, Installed.of(plan(user, Map.of("work_mem", "9MB"))),
+					plan(user, Map.of("max_connections", "520", "log_line_prefix", "'$HOME' `id`; %m")), false)
+			.commands();
+		Path script = Files.writeString(this.folder.resolve("change.sh"), STAND_INS + String.join("\n", commands));
+		return Command.of("bash", script.toString()).with("FAILING", failing).run();
+	}
+
+	private static ClusterPlan plan(String user, Map<String, String> settings) {
+		Map<String, Object> host = Map.of("name", "db", "address", "192.0.2.5", "sshAddress", "2001:db8::5", "sshUser",
+				user, "sshPort", 2222);
+		return ADVISOR
+			.consult(Map.of("hosts", "one", "platform", "rhel-9"),
+					Map.of("hosts", List.of(host), "postgresqlSettings", settings))
+			.plan();
+	}
+
+}

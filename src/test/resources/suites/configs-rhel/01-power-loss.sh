@@ -1,0 +1,1 @@
+lose_leader

@@ -1,0 +1,43 @@
+#!/bin/sh
+# Stands in for dnf, restorecon, setsebool and reboot on a Debian host. Only dnf does more than log its call: it
+# installs Debian's builds, with the paths and units of PGDG's RPMs (pgrpms, patroni.service and etcd.spec).
+set -eu
+echo "${0##*/} $*" >>/var/log/stand-ins
+case "${0##*/} $*" in
+"dnf -y upgrade") exec touch /var/lib/upgraded ;;
+"dnf -qy check-update "*) [ -e /var/lib/upgraded ] || exit 100; exit ;;
+"dnf install -y firewalld "*) shift 2 ;;
+*) exit ;;
+esac
+
+packages=
+for name; do
+	case $name in
+	etcd) name="etcd-server etcd-client" ;;
+	postgresql17-server | postgresql17-contrib) name=postgresql-17 ;;
+	patroni-etcd) name=python3-etcd ;;
+	pg_cron_17) name=postgresql-17-cron ;;
+	firewalld | openssl | patroni | haproxy | keepalived | pgbouncer) ;;
+	*) echo "No match for argument: $name" >&2; exit 1 ;;
+	esac
+	packages="$packages $name"
+done
+
+# RPMs neither start a service nor create a database. RHEL always has curl.
+mkdir -p /etc/postgresql-common/createcluster.d
+echo 'create_main_cluster = false' >/etc/postgresql-common/createcluster.d/rpm.conf
+printf '#!/bin/sh\nexit 101\n' >/usr/sbin/policy-rc.d
+chmod 755 /usr/sbin/policy-rc.d
+# shellcheck disable=SC2086 # a list of names
+DEBIAN_FRONTEND=noninteractive apt-get install -qqy --no-install-recommends curl $packages >/dev/null
+for unit in etcd patroni haproxy keepalived pgbouncer postgresql; do rm -f "/etc/systemd/system/multi-user.target.wants/$unit.service"; done
+
+getent group nobody >/dev/null || groupadd -r nobody
+install -d -o postgres -g postgres -m 700 /var/lib/pgsql /var/lib/pgsql/17
+usermod -d /var/lib/pgsql postgres
+ln -sfn /usr/lib/postgresql/17 /usr/pgsql-17
+cd /usr/lib/systemd/system
+sed -i '/^ConditionPathExists/d; s,/config[.]yml,/patroni.yml,' patroni.service
+[ ! -e etcd.service ] || sed -i 's,/etc/default/%p,/etc/etcd/etcd.conf,' etcd.service
+printf '[Service]\nExecStart=/bin/false\n' >postgresql-17.service
+systemctl daemon-reload

@@ -1,0 +1,4 @@
+refuse_values
+reload
+restart
+add_host

@@ -8,7 +8,8 @@ on() { ssh -n -o ConnectTimeout=5 -p 2222 -l ops "$(address "$1")" sudo bash -c 
 databases() { echo pg1 pg2 pg3; [ ! -e ~/added ] || echo pg4; }
 
 move_ssh() {
-	ssh -n "$(address "$1")" 'printf "Port 2222\nPermitRootLogin no\n" >/etc/ssh/sshd_config.d/lab.conf; systemctl restart ssh'
+	ssh -n "$(address "$1")" 'printf "Port 2222\nPermitRootLogin no\n" >/etc/ssh/sshd_config.d/lab.conf
+		echo "Defaults !fqdn" >/etc/sudoers.d/lab; systemctl restart ssh'
 	within 30 on "$1" true
 }
 prepare_host() { move_ssh "$1"; }

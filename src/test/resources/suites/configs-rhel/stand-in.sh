@@ -34,7 +34,7 @@ for unit in etcd patroni haproxy keepalived pgbouncer postgresql; do rm -f "/etc
 
 getent group nobody >/dev/null || groupadd -r nobody
 install -d -o postgres -g postgres -m 700 /var/lib/pgsql /var/lib/pgsql/17
-usermod -d /var/lib/pgsql postgres
+sed -i '/^postgres:/s,/var/lib/postgresql,/var/lib/pgsql,' /etc/passwd
 ln -sfn /usr/lib/postgresql/17 /usr/pgsql-17
 cd /usr/lib/systemd/system
 sed -i '/^ConditionPathExists/d; s,/config[.]yml,/patroni.yml,' patroni.service

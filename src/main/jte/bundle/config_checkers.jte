@@ -5,7 +5,7 @@ ${Cluster.indented(cluster.ofFirstHost("patroni/validation"))}
 )
 
 # Checks the copy of a file with its program's own checker. PgBouncer, systemd and sysctl have none for a single file.
-check_file() {
+run_checker() {
 	case $1 in
 	${cluster.platform().paths().patroni()}) check_patroni "$folder$1" ;;
 	@if(!cluster.direct())
@@ -29,5 +29,9 @@ check_file() {
 	*.nft) nft -c -f "$folder$1" ;;
 	@endif
 	*.sh | /usr/*) sh -n "$folder$1" ;;
-	esac || complain "$1 failed its check, as shown above: correct the value in answers.yaml, and regenerate the files"
+	esac
+}
+
+check_file() {
+	said=$(run_checker "$1" 2>&1) || complain "$1 failed its check ($said): correct the value in answers.yaml, and regenerate the files"
 }

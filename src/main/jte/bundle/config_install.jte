@@ -47,7 +47,6 @@ ${Cluster.indented(cluster.ofFirstHost("host/distribution"))}
 @if(cluster.keepalived())
 @template.keepalived.probe(host = cluster.hosts().get(0))
 
-${""}
 @endif
 check_host() {
 ${cluster.byHost("config_check")}
@@ -104,7 +103,6 @@ compare() { cmp -s "$folder$4" "$4" || complain "$4 differs from $folder$4, but 
 
 @template.bundle.config_checkers(cluster = cluster)
 
-
 set_up_system() {
 ${cluster.byHost("config_system")}
 }
@@ -142,7 +140,6 @@ await() {
 
 @template.bundle.config_members(cluster = cluster)
 
-
 finish() {
 ${cluster.byHost("config_finish")}
 }
@@ -150,7 +147,6 @@ ${cluster.byHost("config_finish")}
 ### Change a running cluster
 
 @template.bundle.config_change(cluster = cluster)
-
 
 ### Start here
 

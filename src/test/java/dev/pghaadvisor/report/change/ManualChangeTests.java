@@ -41,7 +41,7 @@ class ManualChangeTests {
 		assertThat(run("deploy", "never").orThrow()).containsSubsequence(
 				"scp -rp -o Port=2222 -o User=deploy install.sh hosts/db [2001:db8::5]:",
 				"ssh -t -o Port=2222 -o User=deploy 2001:db8::5 sudo install.sh check /etc/patroni/patroni.yml",
-				"install.sh apply", "\"log_line_prefix\":\"'$HOME' `id`; %m\"", "install.sh restart leader db");
+				"install.sh apply", "\"archive_command\":\"'$HOME' `id`; %p\"", "install.sh restart leader db");
 		assertThat(run("root", "never").orThrow()).contains("2001:db8::5 install.sh apply").doesNotContain("sudo");
 	}
 
@@ -55,7 +55,7 @@ class ManualChangeTests {
 	private Output run(String user, String failing) throws IOException {
 		List<String> commands = Changes
 			.between(ADVISOR, Installed.of(plan(user, Map.of("work_mem", "9MB"))),
-					plan(user, Map.of("max_connections", "520", "log_line_prefix", "'$HOME' `id`; %m")), false)
+					plan(user, Map.of("max_connections", "520", "archive_command", "'$HOME' `id`; %p")), false)
 			.commands();
 		Path script = Files.writeString(this.folder.resolve("change.sh"), STAND_INS + String.join("\n", commands));
 		return Command.of("bash", script.toString()).with("FAILING", failing).run();

@@ -46,7 +46,6 @@ ${Cluster.indented(cluster.ofFirstHost("host/distribution"))}
 
 @if(cluster.keepalived())
 @template.keepalived.probe(host = cluster.hosts().get(0))
-
 @endif
 check_host() {
 ${cluster.byHost("config_check")}
@@ -102,7 +101,6 @@ validate() { check_file "$4"; }
 compare() { cmp -s "$folder$4" "$4" || complain "$4 differs from $folder$4, but this script doesn't change an installed host"; }
 
 @template.bundle.config_checkers(cluster = cluster)
-
 set_up_system() {
 ${cluster.byHost("config_system")}
 }
@@ -139,7 +137,6 @@ await() {
 }
 
 @template.bundle.config_members(cluster = cluster)
-
 finish() {
 ${cluster.byHost("config_finish")}
 }
@@ -147,7 +144,6 @@ ${cluster.byHost("config_finish")}
 ### Change a running cluster
 
 @template.bundle.config_change(cluster = cluster)
-
 ### Start here
 
 case $* in

@@ -65,8 +65,6 @@ place() {
 
 @template.packages.update()
 @template.packages.apt_install()
-
-
 # Install the packages, but don't let them start or restart anything.
 @for(PlacedFile file : host.early())
 place ${file.path()} ${file.owner()} ${file.group()} ${file.shortMode()} '${file.check()}' '${file.then()}'

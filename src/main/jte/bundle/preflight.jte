@@ -26,11 +26,11 @@ refuse_if_any() {
 }
 
 [ "$(id -u)" -eq 0 ] || complain "run this as root"
-@template.host.distribution(host = host.view())
+${host.render("host/distribution")}
 # Stop here, because the remaining checks would be meaningless.
 refuse_if_any
 
-@template.host.addresses()
+${host.render("host/addresses")}
 if ! ip -4 -o addr show | grep -qF ' ${host.address()}/'; then
 	complain "this host does not have the address ${host.address()}, only $addresses. Enter the correct address in the advisor and regenerate the files, or run this script on the right host"
 @if(!host.view().others(Role.POSTGRESQL).isEmpty())

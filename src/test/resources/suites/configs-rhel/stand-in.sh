@@ -41,3 +41,5 @@ sed -i '/^ConditionPathExists/d; s,/config[.]yml,/patroni.yml,' patroni.service
 [ ! -e etcd.service ] || sed -i 's,/etc/default/%p,/etc/etcd/etcd.conf,' etcd.service
 printf '[Service]\nExecStart=/bin/false\n' >postgresql-17.service
 systemctl daemon-reload
+# The policy also kept D-Bus from reading the new packages' rules.
+systemctl reload dbus

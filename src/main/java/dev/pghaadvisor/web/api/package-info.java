@@ -1,5 +1,5 @@
 /** Exposes the web UI's features as a JSON API. */
-@ApplicationModule(allowedDependencies = { "review", "questionnaire", "rules", "plan", "request", "forecast", "bundle",
+@ApplicationModule(allowedDependencies = { "review", "yaml", "questionnaire", "rules", "plan", "request", "forecast", "bundle",
 		"advice", "report", "store", "web.server", "web.input", "web.reports" })
 @NullMarked
 package dev.pghaadvisor.web.api;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.bundle.Ssh;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.review.Reviews;
 import dev.pghaadvisor.support.Command;
@@ -37,12 +38,20 @@ class ManualChangeTests {
 	private Path folder;
 
 	@Test
-	void theCommandsUseTheSshSettingsAndKeepTypedText() throws IOException {
+	void theCommandsUseTheSshSettings() throws IOException {
 		assertThat(run("deploy", "never").orThrow()).containsSubsequence(
 				"scp -rp -o Port=2222 -o User=deploy install.sh hosts/db [2001:db8::5]:",
 				"ssh -t -o Port=2222 -o User=deploy 2001:db8::5 sudo install.sh check /etc/patroni/patroni.yml",
-				"install.sh apply", "\"archive_command\":\"'$HOME' `id`; %p\"", "install.sh restart leader db");
+				"install.sh apply", "install.sh set {\"postgresql\":{\"parameters\":{\"max_connections\":520}}}", "install.sh restart leader db");
 		assertThat(run("root", "never").orThrow()).contains("2001:db8::5 install.sh apply").doesNotContain("sudo");
+	}
+
+	@Test
+	void anArgumentStaysTextInBothShells() {
+		String text = "'$HOME' `id`; \"%p\" \\";
+		String command = new Ssh(plan("root", Map.of())).install("db", "set", List.of(text));
+		assertThat(Command.of("bash", "-c", STAND_INS + command).with("FAILING", "never").run().orThrow())
+			.endsWith(" install.sh set " + text + "\n");
 	}
 
 	@Test
@@ -55,7 +64,7 @@ class ManualChangeTests {
 	private Output run(String user, String failing) throws IOException {
 		List<String> commands = Changes
 			.between(ADVISOR, Installed.of(plan(user, Map.of("work_mem", "9MB"))),
-					plan(user, Map.of("max_connections", "520", "archive_command", "'$HOME' `id`; %p")), false)
+					plan(user, Map.of("max_connections", "520")), false)
 			.commands();
 		Path script = Files.writeString(this.folder.resolve("change.sh"), STAND_INS + String.join("\n", commands));
 		return Command.of("bash", script.toString()).with("FAILING", failing).run();

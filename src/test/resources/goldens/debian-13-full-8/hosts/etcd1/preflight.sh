@@ -24,11 +24,13 @@ refuse_if_any() {
 # shellcheck source=/dev/null
 . /etc/os-release
 [ "${ID:-} ${VERSION_CODENAME:-}" = "debian trixie" ] ||
-	complain "these files are for Debian 13, but this host runs ${PRETTY_NAME:-unknown}"
+	complain "these files are for Debian 13, but this host runs ${PRETTY_NAME:-unknown}: choose that system in the advisor and regenerate the files, or use another host"
+
 # Stop here, because the remaining checks would be meaningless.
 refuse_if_any
 
 addresses=$(ip -4 -o addr show | awk '$2 != "lo" { print $4 " on " $2 }' | paste -sd, - | sed 's/,/, /g')
+
 if ! ip -4 -o addr show | grep -qF ' 192.0.2.21/'; then
 	complain "this host does not have the address 192.0.2.21, only $addresses. Enter the correct address in the advisor and regenerate the files, or run this script on the right host"
 else
@@ -104,7 +106,7 @@ update() {
 found=$(packages)
 # apt might not have read its package lists yet.
 if [ "$(printf %s "$found" | grep -vc " (none)$")" -lt "$(echo "$versions" | wc -w)" ]; then
-	update || complain "apt-get update failed: run it and fix the problem that it reports"
+	update || complain "apt-get update failed ($(echo "$said" | head -n 1)): run it and fix the problem that it reports"
 	found=$(packages)
 fi
 for pair in $versions; do
@@ -119,8 +121,8 @@ for pair in $versions; do
 	esac
 done
 
-# The cluster's ports must be free, or used by a program whose files are about to be replaced.
 if [ ! -d "$claim" ]; then
+	# The cluster's ports must be free. Other checks cover the programs that the cluster itself uses.
 	for port in 2379 2380; do
 		listener=$(ss -Hltnp "sport = :$port" | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1)
 		case $listener in

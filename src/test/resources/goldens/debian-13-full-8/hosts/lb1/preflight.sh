@@ -24,11 +24,13 @@ refuse_if_any() {
 # shellcheck source=/dev/null
 . /etc/os-release
 [ "${ID:-} ${VERSION_CODENAME:-}" = "debian trixie" ] ||
-	complain "these files are for Debian 13, but this host runs ${PRETTY_NAME:-unknown}"
+	complain "these files are for Debian 13, but this host runs ${PRETTY_NAME:-unknown}: choose that system in the advisor and regenerate the files, or use another host"
+
 # Stop here, because the remaining checks would be meaningless.
 refuse_if_any
 
 addresses=$(ip -4 -o addr show | awk '$2 != "lo" { print $4 " on " $2 }' | paste -sd, - | sed 's/,/, /g')
+
 if ! ip -4 -o addr show | grep -qF ' 192.0.2.31/'; then
 	complain "this host does not have the address 192.0.2.31, only $addresses. Enter the correct address in the advisor and regenerate the files, or run this script on the right host"
 else
@@ -106,7 +108,7 @@ update() {
 found=$(packages)
 # apt might not have read its package lists yet.
 if [ "$(printf %s "$found" | grep -vc " (none)$")" -lt "$(echo "$versions" | wc -w)" ]; then
-	update || complain "apt-get update failed: run it and fix the problem that it reports"
+	update || complain "apt-get update failed ($(echo "$said" | head -n 1)): run it and fix the problem that it reports"
 	found=$(packages)
 fi
 for pair in $versions; do
@@ -121,8 +123,8 @@ for pair in $versions; do
 	esac
 done
 
-# The cluster's ports must be free, or used by a program whose files are about to be replaced.
 if [ ! -d "$claim" ]; then
+	# The cluster's ports must be free. Other checks cover the programs that the cluster itself uses.
 	for port in 5000 5001 7000; do
 		listener=$(ss -Hltnp "sport = :$port" | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1)
 		case $listener in
@@ -132,15 +134,12 @@ if [ ! -d "$claim" ]; then
 	done
 fi
 
-# With the wrong interface, the network wouldn't learn that the VIP has moved. With the wrong prefix length, the host
-# would use the VIP as its source address.
-ours="192.0.2.31/24 on eth0"
-case ", $addresses," in
-*", $ours,"*)
-	# Another machine might already be using the VIP. When you replace a failed host, it is normal for another cluster
-	# host to have the VIP. An ARP probe (RFC 5227) doesn't affect the machine that has the address.
-	holder=$([ "$known" = "$record" ] || [ "$purpose" = reshape ] || python3 - eth0 192.0.2.100 192.0.2.32 <<'PROBE'
+vip_holder() {
+	command -v python3 >/dev/null || { note "without python3, nothing checks that the VIP is free"; return; }
+	python3 - "$@" <<'PROBE'
 """Prints the MAC address of a foreign machine that has the VIP. Arguments: INTERFACE VIP [OTHER_HOST...]"""
+
+from __future__ import annotations  # RHEL 9 has Python 3.9.
 
 import socket
 import struct
@@ -188,7 +187,16 @@ def main(interface: str, vip: str, *others: str) -> None:
 if __name__ == "__main__":
     main(*sys.argv[1:])
 PROBE
-	)
+}
+
+# With the wrong interface, the network wouldn't learn that the VIP has moved. With the wrong prefix length, the host
+# would use the VIP as its source address.
+ours="192.0.2.31/24 on eth0"
+case ", $addresses," in
+*", $ours,"*)
+	# Another machine might already be using the VIP. When you replace a failed host, it is normal for another cluster
+	# host to have the VIP. An ARP probe (RFC 5227) doesn't affect the machine that has the address.
+	holder=$([ "$known" = "$record" ] || [ "$purpose" = reshape ] || vip_holder eth0 192.0.2.100 192.0.2.31 192.0.2.32)
 	[ -z "$holder" ] || complain "the VIP 192.0.2.100 is already used by the machine with the MAC address $holder: enter a free address and regenerate the files"
 	;;
 *)

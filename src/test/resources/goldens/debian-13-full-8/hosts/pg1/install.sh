@@ -54,6 +54,24 @@ place() {
 	echo "file $1"
 }
 
+# Waits up to two minutes for the apt lock, because new cloud servers run apt automatically.
+update() {
+	for _ in $(seq 24); do
+		said=$(LC_ALL=C apt-get -qq update 2>&1) && return
+		echo "$said" | grep -q "Could not get lock" || return 1
+		sleep 5
+	done
+	return 1
+}
+
+# Waits up to ten minutes for dpkg's lock, which an automatic update or an interrupted run might hold.
+apt_install() {
+	DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends -o DPkg::Lock::Timeout=600 \
+		-o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold "$@"
+}
+
+
+
 # Install the packages, but don't let them start or restart anything.
 place /etc/postgresql-common/createcluster.d/pg-ha.conf root root 644 '' ''
 missing=
@@ -76,12 +94,9 @@ if [ -n "$missing" ]; then
 	trap 'exit 130' HUP INT TERM
 	printf '#!/bin/sh\n# pg-ha\nexit 101\n' >"$policy"
 	chmod 755 "$policy"
-	# Another apt process might briefly hold the lock.
-	apt-get update || { sleep 30 && apt-get update; }
+	update || die "apt-get update failed: $said"
 	# shellcheck disable=SC2086 # a list of names
-	# Waits up to ten minutes if an interrupted run is still installing packages.
-	DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends -o DPkg::Lock::Timeout=600 \
-		-o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold $missing
+	apt_install $missing
 	restore
 	trap - EXIT HUP INT TERM
 	changed=yes

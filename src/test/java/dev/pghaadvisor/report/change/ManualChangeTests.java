@@ -42,7 +42,8 @@ class ManualChangeTests {
 		assertThat(run("deploy", "never").orThrow()).containsSubsequence(
 				"scp -rp -o Port=2222 -o User=deploy install.sh hosts/db [2001:db8::5]:",
 				"ssh -t -o Port=2222 -o User=deploy 2001:db8::5 sudo install.sh check /etc/patroni/patroni.yml",
-				"install.sh apply", "install.sh set {\"postgresql\":{\"parameters\":{\"max_connections\":520}}}", "install.sh restart leader db");
+				"install.sh apply", "install.sh set {\"postgresql\":{\"parameters\":{\"max_connections\":520}}}",
+				"install.sh restart leader db");
 		assertThat(run("root", "never").orThrow()).contains("2001:db8::5 install.sh apply").doesNotContain("sudo");
 	}
 

@@ -66,8 +66,6 @@ apt_install() {
 		-o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold "$@"
 }
 
-
-
 # Install the packages, but don't let them start or restart anything.
 missing=
 for package in curl iproute2 nftables openssl etcd-server etcd-client; do

@@ -25,12 +25,10 @@ refuse_if_any() {
 . /etc/os-release
 [ "${ID:-} ${VERSION_CODENAME:-}" = "debian trixie" ] ||
 	complain "these files are for Debian 13, but this host runs ${PRETTY_NAME:-unknown}: choose that system in the advisor and regenerate the files, or use another host"
-
 # Stop here, because the remaining checks would be meaningless.
 refuse_if_any
 
 addresses=$(ip -4 -o addr show | awk '$2 != "lo" { print $4 " on " $2 }' | paste -sd, - | sed 's/,/, /g')
-
 if ! ip -4 -o addr show | grep -qF ' 192.0.2.31/'; then
 	complain "this host does not have the address 192.0.2.31, only $addresses. Enter the correct address in the advisor and regenerate the files, or run this script on the right host"
 else

@@ -70,8 +70,6 @@ apt_install() {
 		-o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold "$@"
 }
 
-
-
 # Install the packages, but don't let them start or restart anything.
 place /etc/postgresql-common/createcluster.d/pg-ha.conf root root 644 '' ''
 missing=

@@ -1,6 +1,8 @@
 @import dev.pghaadvisor.bundle.Cluster
 @param Cluster cluster
 check_patroni() (
+	# grep fails if nothing is left to complain about.
+	set +e
 ${Cluster.indented(cluster.ofFirstHost("patroni/validation"))}
 )
 

@@ -41,3 +41,6 @@ watchdog 2026-12-31T16:03:41Z WatchdogIT:
 watchdog 2026-12-31T16:18:37Z WatchdogIT:
   cause: The virtual machine also had a watchdog device, which Patroni armed instead of softdog.
   fixed: "743a8f35"
+configs-rhel 2027-01-01T03:53:06Z 00-set-up:
+  cause: install.sh refused a valid Patroni file. dash applies set -e inside a command substitution, where grep's empty result ended the check.
+  fixed: "7925c91f"

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Checks that stored reports show the words that their release showed. The checksums come
- * from the last release with schema 12, and never change.
+ * from the last commit that wrote each layout, and never change.
  */
 @PagesTest
 class StoredTextTests {
@@ -37,7 +37,7 @@ class StoredTextTests {
 	private Advisor advisor;
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12 })
+	@ValueSource(ints = { 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15 })
 	void aReportAndItsDetailsKeepTheirTextInBothLanguages(int schema) throws IOException {
 		String token = (schema + "t").repeat(22).substring(0, 22);
 		this.database.sql(

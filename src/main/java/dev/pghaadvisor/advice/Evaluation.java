@@ -51,6 +51,10 @@ public record Evaluation(Advice advice, @Nullable Assessment assessment, List<Fi
 		return Stream.concat(this.notices.stream(), this.risks.stream()).toList();
 	}
 
+	boolean hasLayoutNotice() {
+		return !this.notices.isEmpty() && this.notices.get(0).kind() == Finding.Kind.LAYOUT;
+	}
+
 	/** A summary to show beside a question. */
 	public Summary summary() {
 		return Summary.of(this);

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.advice;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -67,7 +68,12 @@ final class OpenAnswers {
 		if (free && pair && !usual.shape().single()) {
 			// A server in each site needs fewer hosts than a cluster and its standby, and
 			// an existing etcd doesn't fail with the leader.
-			all.add(Map.of("hosts", "two"));
+			List<Map<String, String>> modes = new ArrayList<>(List.of(Map.of()));
+			modes.addAll((answers.is("etcd", "existing") && !answers.is("hosts", "two")) ? all : List.of());
+			for (Map<String, String> mode : modes) {
+				all.add(new HashMap<>(mode));
+				all.get(all.size() - 1).put("hosts", "two");
+			}
 		}
 		return all.stream()
 			.filter((change) -> intent.layout().running() == null && answers.questionnaire().offers(change)

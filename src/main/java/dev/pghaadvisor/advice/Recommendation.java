@@ -3,7 +3,6 @@ package dev.pghaadvisor.advice;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 
 import dev.pghaadvisor.advice.layout.LayoutNotices;
 import dev.pghaadvisor.forecast.Assessment;
@@ -12,7 +11,6 @@ import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Counterfactual;
-import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
 import org.jspecify.annotations.Nullable;
 
@@ -85,8 +83,7 @@ public record Recommendation(Evaluation evaluation, Explanation explanation) {
 	 * the rules.
 	 */
 	public boolean hasLayoutNotice() {
-		List<Finding> notices = this.evaluation.notices();
-		return !notices.isEmpty() && notices.get(0).kind() == Finding.Kind.LAYOUT;
+		return this.evaluation.hasLayoutNotice();
 	}
 
 	/** Counts the missed targets. */
@@ -108,14 +105,6 @@ public record Recommendation(Evaluation evaluation, Explanation explanation) {
 	public @Nullable Map<String, Object> inventory() {
 		ClusterPlan plan = plan();
 		return (plan != null) ? plan.record() : null;
-	}
-
-	/** Returns the forecast for a design, if available. */
-	public Optional<DesignForecast> designForecast(Design design) {
-		return this.explanation.designForecasts()
-			.stream()
-			.filter((designForecast) -> designForecast.shape().design() == design)
-			.findFirst();
 	}
 
 	/** Returns the forecasts for both designs, starting with the recommended one. */

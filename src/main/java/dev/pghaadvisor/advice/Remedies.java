@@ -64,7 +64,7 @@ final class Remedies {
 
 	private Optional<Remedy> find(Requirement requirement) {
 		String question = requirement.question();
-		boolean own = this.plan.advice().given().isPresent() || !this.plan.inventory().isExample();
+		boolean own = this.tradeOffs.hasOwnLayout() || !this.plan.inventory().isExample();
 		Map<String, String> same = Built.of(this.plan.shape()).toMap();
 
 		List<Map<String, String>> layouts = new ArrayList<>();

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Assessment;
-import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.OtherSite;
@@ -58,7 +57,7 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 				(second > 0 && !plan.shape().single()) ? Messages.text("title." + design.id(), machines(plan).count())
 						: title(plan, design) + (plan.shape().extraBackupHost() ? " + 1 for backups" : ""),
 				plan.hosts().size() + second, groups(plan), programs(plan), plan.shape().entry().title(),
-				outage(cluster.outage()));
+				cluster.outage().unbounded() ? "until someone fixes it" : cluster.outage().seconds() + "\u00a0s");
 	}
 
 	/** Total number of program instances on all hosts. */
@@ -71,15 +70,8 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 			return plan.hasStandbyServer() ? "Two servers" : "One server";
 		}
 		int hosts = plan.hosts().size();
-		return name(design) + ", "
+		return ((design == Design.FULL) ? "Full, " : "Simple, ")
 				+ (plan.shape().nodes().hasWitness() ? hosts - 1 + " hosts and a witness" : hosts + " hosts");
-	}
-
-	private static String name(Design design) {
-		return switch (design) {
-			case SIMPLE -> "Simple";
-			case FULL -> "Full";
-		};
 	}
 
 	private static Stream<Host> machines(ClusterPlan plan) {
@@ -106,10 +98,6 @@ public record Summary(String title, int hosts, List<Group> groups, List<Program>
 			}
 		}
 		return programs;
-	}
-
-	private static String outage(OutageBound bound) {
-		return bound.unbounded() ? "until someone fixes it" : bound.seconds() + "\u00a0s";
 	}
 
 }

@@ -37,7 +37,7 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 	 * things worse.
 	 */
 	Optional<List<Message>> ofFix(Finding warning) {
-		Map<String, String> layout = plan().advice().given().isPresent() ? Built.of(plan().shape()).toMap() : Map.of();
+		Map<String, String> layout = hasOwnLayout() ? Built.of(plan().shape()).toMap() : Map.of();
 		return this.trials.of(warning.effect().fix(), layout)
 			.filter((trial) -> !onlyRaisesTheLimit(warning.effect().fix(), trial))
 			.map(this::outcome)
@@ -45,6 +45,12 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 			.filter((then) -> improves(then) && this.current.unmet().containsAll(then.trial().missed())
 					|| isWayOut(then))
 			.map(this::givenUp);
+	}
+
+	/** A pair on an existing etcd follows from the answers, so a link doesn't keep it. */
+	boolean hasOwnLayout() {
+		return plan().advice().given().isPresent()
+				&& !(plan().shape().hasExistingEtcd() && plan().inventory().isExample() && !this.now.hasLayoutNotice());
 	}
 
 	/** Negative if the trial's verdicts are better than this cluster's. */

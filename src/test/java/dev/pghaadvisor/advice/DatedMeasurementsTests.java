@@ -23,7 +23,7 @@ class DatedMeasurementsTests {
 	void measurementsAppearOnlyForIdenticalClusters() throws IOException {
 		Evidence evidence = Recommendations.evidence(Recommendations.RECORDED);
 		Recommendation recommendation = recommendation(evidence);
-		DesignForecast simple = recommendation.designForecast(Design.SIMPLE).orElseThrow();
+		DesignForecast simple = Recommendations.forecast(recommendation, Design.SIMPLE).orElseThrow();
 		assertThat(simple.shape().preset().orElseThrow()).isEqualTo(Footprint.SIMPLE_3);
 		assertThat(simple.forecasts()).allSatisfy((forecast) -> assertThat(forecast.evidence()).startsWith(
 				evidence.drills().stream().anyMatch((drill) -> drill.scenario().equals(forecast.scenario().id()))
@@ -33,7 +33,7 @@ class DatedMeasurementsTests {
 					"During planned switchovers, no write reached a read-only server.")
 			.anyMatch((sentence) -> sentence.contains("Patroni 4.0.7-1"))
 			.noneMatch((sentence) -> sentence.contains("docs/"));
-		DesignForecast full = recommendation.designForecast(Design.FULL).orElseThrow();
+		DesignForecast full = Recommendations.forecast(recommendation, Design.FULL).orElseThrow();
 		assertThat(full.shape().design()).isEqualTo(Design.FULL);
 		assertThat(full.measured()).isEmpty();
 		assertThat(full.forecasts()).extracting(Forecast::evidence).containsOnly(Forecast.NOT_PROVEN);
@@ -42,7 +42,7 @@ class DatedMeasurementsTests {
 	@Test
 	void reportsTheCostOfAPausedLeader() throws IOException {
 		Evidence evidence = Recommendations.evidence("debian-13-simple-3-rpo-seconds.json");
-		assertThat(recommendation(evidence).designForecast(Design.SIMPLE).orElseThrow().measured())
+		assertThat(Recommendations.forecast(recommendation(evidence), Design.SIMPLE).orElseThrow().measured())
 			.anyMatch((sentence) -> sentence.startsWith("60 committed transactions were lost in 46 runs: 30 in “"))
 			.anyMatch((sentence) -> sentence.endsWith(
 					"Two servers accepted writes for up to 0.83 s, and 30 committed transactions were lost in 3 runs."));
@@ -68,11 +68,12 @@ class DatedMeasurementsTests {
 
 	@Test
 	void omitsMeasurementsWithoutEvidence() {
-		assertThat(Recommendations.simple().designForecast(Design.SIMPLE).orElseThrow().measured()).isEmpty();
+		assertThat(Recommendations.forecast(Recommendations.simple(), Design.SIMPLE).orElseThrow().measured())
+			.isEmpty();
 	}
 
 	private static List<String> said(Evidence evidence) {
-		DesignForecast simple = recommendation(evidence).designForecast(Design.SIMPLE).orElseThrow();
+		DesignForecast simple = Recommendations.forecast(recommendation(evidence), Design.SIMPLE).orElseThrow();
 		return List.of(simple.forecasts().get(0).evidence(), simple.measured().get(0));
 	}
 

@@ -7,12 +7,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.RuleBook;
 
 /** Builds recommendations for tests from the shipped rules. */
@@ -81,6 +83,14 @@ public final class Recommendations {
 	/** Returns an advisor that uses only the given evidence. */
 	public static Advisor advisor(Evidence evidence) {
 		return new Advisor(RuleBook.bundled(), Measurements.of(Map.of(RECORDED, evidence)));
+	}
+
+	static Optional<DesignForecast> forecast(Recommendation recommendation, Design design) {
+		return recommendation.explanation()
+			.designForecasts()
+			.stream()
+			.filter((one) -> one.shape().design() == design)
+			.findFirst();
 	}
 
 }

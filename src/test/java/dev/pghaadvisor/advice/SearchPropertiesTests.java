@@ -115,7 +115,8 @@ class SearchPropertiesTests {
 			"rto=45s&reporting=replica&sites=three&etcd=existing",
 			"criticality=internal&rpo=zero&without-standby=stop&sites=three",
 			"rto=hour&rpo=zero&without-standby=stop&sites=two&second-site=three",
-			"without-standby=stop&reporting=replica&sites=two-and-witness" })
+			"without-standby=stop&reporting=replica&sites=two-and-witness",
+			"rto=hour&rpo=zero&reporting=replica&layers=separate&sites=distant&etcd=existing" })
 	void norDoesItWhereOneNeedCostsAnother(String query) {
 		steps(Recommendations.answers("derive=all&" + query), "hosts", SearchPropertiesTests::missesMore);
 		assertThat(this.wrong).isEmpty();

@@ -47,7 +47,7 @@ class SizeOptionsTests {
 	void usesTheEnteredProbeSettings() {
 		Recommendation slow = ADVISOR.consult(Map.of("network", "aws"),
 				Map.of("probeIntervalSeconds", 30, "probeThreshold", 3));
-		double worst = slow.designForecast(Objects.requireNonNull(slow.advice().design()))
+		double worst = Recommendations.forecast(slow, Objects.requireNonNull(slow.advice().design()))
 			.orElseThrow()
 			.forecasts()
 			.stream()

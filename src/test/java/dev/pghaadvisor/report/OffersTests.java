@@ -42,7 +42,8 @@ class OffersTests {
 		Stream
 			.concat(Stream
 				.of("host-failures=two", "hosts=three&team=dba-on-call", "sites=two&hosts=three", "replication=quorum",
-						"platform=rhel-9", "rto=45s&sites=three", "connections=over-500")
+						"platform=rhel-9", "rto=45s&sites=three", "connections=over-500",
+						"etcd=existing&hosts=two&sites=two", "etcd=existing&hosts=two&reporting=replica")
 				.map((query) -> Recommendations.answers("derive=all&" + query)),
 					Stream.generate(() -> SeededAnswers.next(random)))
 			.map((answers) -> ADVISOR.consult(answers, Map.of()))

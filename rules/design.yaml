@@ -1,117 +1,140 @@
 # These rules use the require, suffice, favour, failover and block effects to choose the design.
-# Weights are estimates, and the user sees them.
+# Weights are estimates. The lead of the deciding rule opens the verdict. Each reason appears in "Why this design", under
+# the topic of its first condition.
 # --- only the full design meets the requirement ---
 - id: reads-need-a-read-pool
   when: { read-scaling: [now], network: [same-l2, openstack], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { require: full }
+  lead: You read from replicas, and a virtual IP alone only reaches the leader.
   because: To read from replicas, you need HAProxy's read port. A virtual IP alone always points to the leader.
   sources: [article, patroni-rest-api]
 - id: azure-reads-need-a-read-pool
   when: { read-scaling: [now], network: [azure], drivers: [single-host, unknown] }
   then: { require: full }
+  lead: You read from replicas, and Azure's load balancer can't tell reads from writes on one backend port.
   because: On Azure, separate ports for writes and reads require HAProxy. Without floating IP, Azure's load balancer can't use the same backend port in two rules.
   sources: [azure-frontends, judgement]
 - id: routed-needs-haproxy
   when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { require: full }
+  lead: Your hosts are in several subnets, and a virtual IP can't follow the leader between them.
   because: An IP address can't follow the leader into another subnet, so you need HAProxy to route connections.
   sources: [keepalived, patroni-rest-api]
 - id: traffic-control-needs-a-router
   when: { routing: [advanced] }
   then: { require: full }
+  lead: You want to control traffic, and that takes a proxy.
   because: You need a proxy to limit connections per client address, or to split reads and writes by port. For per-role limits, PostgreSQL is enough (ALTER ROLE with CONNECTION LIMIT).
   sources: [article, haproxy]
 - id: intolerant-clients-get-full
   when: { failover-errors: [not-tolerated] }
   then: { require: full }
+  lead: A broken connection is an incident for you, so a failure shouldn't leave your applications hanging.
   because: A broken connection is an incident for you, so applications should learn of a failure quickly. No design keeps connections alive during a failover, so they must still retry.
   sources: [article, designs]
 # --- the simple design is enough ---
 - id: drivers-need-no-router
   when: { drivers: [multi-host] }
   then: { suffice: simple }
+  lead: Your drivers take a list of hosts, so they find the leader themselves.
   because: Multi-host drivers check which host accepts writes. These drivers find the leader and the replicas without a proxy.
   sources: [libpq]
 - id: a-balancer-needs-no-router
   when: { network: [aws, azure, gcp, other-cloud], drivers: [single-host, unknown] }
   then: { suffice: simple }
+  lead: Your cloud has a load balancer, which already does HAProxy's main job.
   because: Your cloud's load balancer can query Patroni to find the leader, so you can do without another proxy.
   sources: [patroni-rest-api, judgement]
 - id: own-balancer-needs-no-router
   when: { network: [same-l2, routed, openstack], load-balancer: [existing], drivers: [single-host, unknown] }
   then: { suffice: simple }
+  lead: You already run a load balancer, which can do HAProxy's main job.
   because: Your load balancer can query Patroni to find the leader, so you can do without another proxy.
   sources: [patroni-rest-api, judgement]
 # --- reasons to favour one design ---
 - id: mission-critical-favours-full
   when: { criticality: [mission-critical] }
   then: { favour: { design: full, weight: 9 } }
-  because: You can't work without this database, so routing is worth a layer of its own.
+  lead: You can't work without this database, so a failure shouldn't leave your applications hanging.
+  because: Every minute counts, so applications should notice a failure quickly.
   sources: [article, judgement]
 - id: strict-sla-favours-full
   when: { availability: ["99.95", "99.99", "99.999"] }
   then: { favour: { design: full, weight: 9 } }
-  because: Your availability target leaves little time for a redesign later.
+  lead: You have promised high availability, so a failure shouldn't leave your applications hanging.
+  because: Your availability target leaves little time for applications that wait for a timeout.
   sources: [article, judgement]
 - id: revenue-favours-full
   when: { criticality: [revenue] }
   then: { favour: { design: full, weight: 6 } }
-  because: Downtime costs you money, so the cluster should be able to grow without a redesign.
+  lead: This database earns your revenue, so a failure shouldn't keep your customers waiting.
+  because: Downtime costs orders, so applications should notice a failure quickly.
   sources: [article, judgement]
 - id: business-favours-full
   when: { criticality: [business] }
   then: { favour: { design: full, weight: 6 } }
-  because: Your business depends on this database, so leave it room to grow.
+  lead: Your business depends on this database, so a failure shouldn't leave your applications hanging.
+  because: People depend on this database, so applications should notice a failure quickly.
   sources: [article, judgement]
 - id: large-workload-favours-full
   when: { workload: [large] }
   then: { favour: { design: full, weight: 4 } }
-  because: Your database is large, so it is likely to outgrow one server.
+  lead: Your database is large, so it probably has many clients that shouldn't be kept waiting.
+  because: A large database usually has many clients that would all wait for a dead leader.
   sources: [article, judgement]
 - id: lab-favours-simple
   when: { criticality: [lab] }
   then: { favour: { design: simple, weight: 4 } }
+  lead: This is a lab, so fewer parts matter most.
   because: A lab only needs the simplest setup.
   sources: [article]
 - id: internal-favours-simple
   when: { criticality: [internal] }
   then: { favour: { design: simple, weight: 2 } }
-  because: For an internal tool, easy maintenance matters more than room to grow.
+  lead: This is an internal tool, so it should above all be easy to maintain.
+  because: For an internal tool, easy maintenance matters more than a few seconds of waiting.
   sources: [article, judgement]
 - id: best-effort-favours-simple
   when: { availability: [best-effort] }
   then: { favour: { design: simple, weight: 1 } }
+  lead: You haven't promised any availability, so fewer parts matter most.
   because: You have no availability target that would justify more components.
   sources: [article, judgement]
 - id: tolerant-clients-favour-simple
   when: { failover-errors: [tolerated] }
   then: { favour: { design: simple, weight: 2 } }
+  lead: Your users can try again after a failover, so fewer parts matter most.
   because: You can tolerate errors during a failover, so clients can connect straight to the leader.
   sources: [article]
 - id: planned-reads-favour-full
   when: { read-scaling: [planned] }
   then: { favour: { design: full, weight: 2 } }
-  because: You plan to read from replicas. With HAProxy, you just add a port for reads.
+  lead: You expect to read from replicas within a year.
+  because: HAProxy has a port for the reads that you plan.
   sources: [article]
 - id: planned-reads-need-a-read-port
   when: { read-scaling: [planned], network: [same-l2, openstack], load-balancer: [none, unknown], drivers: [single-host, unknown] }
   then: { favour: { design: full, weight: 8 } }
-  because: Your planned reads need HAProxy's read port, and HAProxy can run on the database hosts.
+  lead: You plan to read from replicas, and a virtual IP alone only reaches the leader.
+  because: A virtual IP alone can't reach a replica.
   sources: [article, judgement]
 - id: nobody-on-duty-favours-simple
   when: { team: [none] }
   then: { favour: { design: simple, weight: 2 } }
+  lead: No one is on call, so fewer parts matter most.
   because: No one maintains this cluster, so it should have as few components as possible.
   sources: [judgement]
 # --- too few hosts for automatic failover ---
 - id: one-host-has-no-failover
   when: { hosts: [one] }
   then: { failover: manual }
+  lead: You can only use one host, so there is nothing to fail over to.
   because: You have one server, so no other host can take over.
   sources: [judgement]
 - id: two-hosts-have-no-quorum
   when: { hosts: [two], etcd: [none] }
   then: { failover: manual }
+  lead: You have two hosts, and a safe automatic failover needs a third that votes.
   because: Automatic failover needs a majority, and one of two servers isn't a majority. A person has to decide when the second server takes over.
   sources: [etcd-faq]
 # --- no design works ---

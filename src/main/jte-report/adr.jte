@@ -21,7 +21,9 @@
 @for(var reason : record.decision())
 - ${text(reason)}
 @endfor
-@template.haproxy(view = view)
+@if(view.opening() != null)
+- ${text(view.opening().gain() + " " + view.opening().price())}
+@endif
 @for(var gain : view.decision().gains())
 
 ${"\n" + text(gain.english()) + "\n"}

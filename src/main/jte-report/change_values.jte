@@ -4,6 +4,10 @@
 ${"\n" + title}:
 
 @for(var value : values)
+@if(value.sentence() != null)
+- ${value.sentence().english()}
+@else
 - ${value.name()}: ${value.shown("->")} (${value.effect().english()})
+@endif
 @endfor
 @endif

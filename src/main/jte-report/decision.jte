@@ -2,15 +2,13 @@
 @import static dev.pghaadvisor.report.Markdown.*
 @param ReportView view
 @if(view.design() != null)
-@if(view.decision().fewerHosts() != null)
-
-${text(view.decision().fewerHosts().line())}
-@endif
 
 ## ${view.decision().score()}
 
+| Requirement | You need | You get | Result |
+| --- | --- | --- | --- |
 @for(var verdict : view.decision().requirements())
-- ${text(verdict.line())}
+| ${text(verdict.title().english())} | ${text(String.valueOf(verdict.need()))} | ${text(verdict.outcome())} | ${verdict.label().english()} |
 @endfor
 @for(var answer : view.answered("changed"))
 

@@ -2,20 +2,25 @@
 @import static dev.pghaadvisor.report.Markdown.*
 @param ReportView view
 !{var brief = view.brief();}
-!{var why = (String.join(" ", brief.why().stream().map(String::valueOf).toList()) + " " + view.advised()).strip();}
-!{boolean opens = view.shownHaproxy() != null && !view.facts().suggested();}
-# ${text(view.headline())}
-@for(var gain : view.decision().gains())
+!{var opening = view.opening();}
+# High availability for PostgreSQL${view.name().isEmpty() ? "" : ": " + text(view.name())}
 
-${"\n" + text(gain.english()) + "\n"}
-@endfor
+## ${text(opening == null ? view.headline() : opening.title().english())}
 
-@template.haproxy(view = view, why = opens ? why : "")
-
-@if(view.design() == null)
+@if(opening == null)
 ${text(view.summary())}
 @else
-${opens ? "" : "**Why:** " + text(why)}
+${text(opening.machines())}
+
+${"\n" + text((opening + " " + view.advised()).strip())}
+@if(view.decision().other() != null && view.decision().other().asGood() != null)
+
+${"\n" + text(view.decision().other().asGood().english())}
+@endif
+@for(var gain : view.decision().gains())
+
+${"\n" + text(gain.english())}
+@endfor
 ${"\n\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", "\n")}
 @if(brief.examples())
 
@@ -25,6 +30,7 @@ All names and addresses in this report are examples.${"\n"}
 @for(var tile : brief.numbers())
 - ${text(tile.about())}: **${text(tile.value())}** (${text(tile.note())})${tile.missed() ? " (missed)" : ""}
 @endfor
+@template.why(view = view)
 @template.decision(view = view)
 @endif
 @if(!view.alternatives().setups().isEmpty())
@@ -50,32 +56,17 @@ All names and addresses in this report are examples.${"\n"}
 | ${text(row.about())} |@for(var cell : row.cells()) ${text(cell)} |@endfor${""}
 @endfor
 @endif
-!{var replay = view.replay();}
-@if(replay != null)
-
-${"\n"}In a recorded power loss with a virtual IP and our default timers, clients went this long without a result:
-
-| | Keepalived alone | With HAProxy |
-| --- | --- | --- |
-@for(int client = 0; client < replay.sides().get(0).tracks().size(); client++)
-| ${replay.sides().get(0).tracks().get(client).client().english()} |@for(var side : replay.sides()) ${side.tracks().get(client).result().english()} |@endfor${""}
-@endfor
-@if(replay.sides().get(1).setup() == dev.pghaadvisor.forecast.evidence.RecordedSetup.SHARED_HOSTS)
-
-${dev.pghaadvisor.text.Messages.text("replay.vip-on-replica")}
-@endif
-@endif
 
 ## When something fails
 
-| If | Writes usually stop for | At most | In our tests |
-| --- | --- | --- | --- |
+| If | Writes usually stop for | At most |${brief.showsMeasurements() ? " In our tests |" : ""}
+| --- | --- | --- |${brief.showsMeasurements() ? " --- |" : ""}
 @for(var row : brief.commonFailures())
 !{var band = row.bands().get(0);}
-| ${text(row.title())} | ${band.outage().unbounded() ? band.most() : band.likely()} | ${band.most()} | ${band.outage().figures().measured().isEmpty() ? "not measured" : band.outage().figures().measured()} |
+| ${text(row.title())} | ${band.outage().unbounded() ? band.most() : band.likely()} | ${band.most()} |${!brief.showsMeasurements() ? "" : band.outage().figures().measured().isEmpty() ? " not measured |" : " " + band.outage().figures().measured() + " |"}
 @endfor
 
-${text(view.sides().get(0).whose())}
+${text(view.sides().get(0).whose() + " " + view.decision().withoutEtcd())}
 @template.notices(title = "Other risks", notices = brief.otherRisks())
 @if(!view.decision().splitBrain().isEmpty())
 

@@ -4,14 +4,22 @@
 !{var brief = view.brief();}
 ${view.headline()}
 
-@if(view.shownHaproxy() != null)
-${view.shownHaproxy().title().english()}. ${(view.why() + " " + view.advised()).strip()} ${view.shownHaproxy().effect().english()}
+@if(view.opening() != null)
+${view.opening().title().english()}. ${(view.opening() + " " + view.advised()).strip()}
 
 @endif
 ${view.summary()}
-@if(view.shownHaproxy() == null && !(view.why() + view.advised()).isBlank())
+@if(view.opening() == null && !(view.why() + view.advised()).isBlank())
 
 ${(view.why() + " " + view.advised()).strip()}
+@endif
+@if(view.designReasons() != null)
+
+Why this design:
+
+@for(var topic : view.designReasons().topics())
+- ${topic.title()}: ${topic.said()}. ${topic.consequence()}${view.designReasons().comparesDesigns() ? " [" + topic.result() + "]" : ""}
+@endfor
 @endif
 @if(view.decision().layers() != null)
 

@@ -20,6 +20,7 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Counterfactual;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Rule;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.text.Message;
@@ -161,6 +162,20 @@ public final class Explanation {
 	public Optional<List<Message>> tradeOff(Finding warning) {
 		return (this.tradeOffs != null) ? this.tradeOffs.ofFix(warning)
 				: this.requirements.isEmpty() ? Optional.empty() : Optional.of(List.of());
+	}
+
+	/** What the other design gives up, or empty if it meets fewer requirements. */
+	public Optional<List<Message>> switchTo(Design design) {
+		return Optional.ofNullable(this.tradeOffs).flatMap((all) -> all.switchTo(design));
+	}
+
+	/** The sentence with which a rule opens the verdict, if it has one. */
+	public Optional<String> lead(Finding deciding) {
+		return this.book.rules()
+			.stream()
+			.filter((rule) -> rule.id().equals(deciding.rule()))
+			.findFirst()
+			.flatMap(Rule::lead);
 	}
 
 	/** The same cluster with its own hosts for etcd and HAProxy. */

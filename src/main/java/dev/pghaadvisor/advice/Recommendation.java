@@ -78,6 +78,11 @@ public record Recommendation(Evaluation evaluation, Explanation explanation) {
 		return warnings().stream().anyMatch((finding) -> finding.rule().equals(LayoutNotices.DESIGN_KEPT));
 	}
 
+	/** Returns whether the user chose the design that the rules don't recommend. */
+	public boolean hasChosenDesign() {
+		return warnings().stream().anyMatch((finding) -> finding.rule().equals(LayoutNotices.DESIGN_CHOSEN));
+	}
+
 	/**
 	 * Returns whether the first warning says that the hosts or the user's choice overrode
 	 * the rules.

@@ -100,6 +100,14 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 				.reduce(Message.NONE, Message::then), change, of(trial)));
 	}
 
+	/** The user asks for the design, so losing HAProxy isn't a cost. */
+	Optional<List<Message>> switchTo(Design design) {
+		return this.trials.of(Map.of(), Map.of(Built.DESIGN, design.id()))
+			.filter((trial) -> trial.nodes().design() == design && compare(trial) <= 0
+					&& this.current.unmet().containsAll(trial.unmet()))
+			.map((trial) -> of(trial).stream().filter((cost) -> !cost.key().equals("trade.haproxy")).toList());
+	}
+
 	List<Message> of(Trial trial) {
 		return givenUp(outcome(trial));
 	}

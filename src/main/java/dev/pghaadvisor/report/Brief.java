@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,6 +25,8 @@ import dev.pghaadvisor.text.Message;
 public record Brief(Report view) {
 
 	private static final Pattern SENTENCES = Pattern.compile("(?<=[.?!]) ");
+
+	private static final Pattern KEEPALIVES = Pattern.compile("(?i)(?=keepalives)|(?<=keepalives)");
 
 	/** The subnet reserved for documentation (RFC 5737). */
 	private static final String EXAMPLE_NETWORK = "192.0.2.";
@@ -63,8 +66,13 @@ public record Brief(Report view) {
 			.toList();
 	}
 
+	/** The layers, which have no hosts if the advice is blocked. */
 	public Drawing drawing() {
-		return Drawing.of(this.view);
+		return Objects.requireNonNullElse(this.view.drawing(), Drawing.of(List.of(), Message.NONE));
+	}
+
+	public EarlierDrawing earlierDrawing() {
+		return EarlierDrawing.of(this.view);
 	}
 
 	public List<Tile> numbers() {
@@ -119,6 +127,12 @@ public record Brief(Report view) {
 		return rows.stream().sorted(Comparator.comparing(Brief::rarity)).limit(COMMON.size()).toList();
 	}
 
+	/** Reports before schema 16 also show a column without measurements. */
+	public boolean showsMeasurements() {
+		return this.view.opening() == null || commonFailures().stream()
+			.anyMatch((row) -> !row.bands().get(0).outage().figures().measured().isEmpty());
+	}
+
 	private static int rarity(FailureChart.Row row) {
 		int place = COMMON.stream().map(Scenario::id).toList().indexOf(row.scenario());
 		return (place >= 0) ? place : COMMON.size();
@@ -127,6 +141,13 @@ public record Brief(Report view) {
 	/** Splits a translated sentence into words and commands. */
 	public List<Prose> prose(String sentence) {
 		return Prose.of(sentence);
+	}
+
+	/**
+	 * Splits a translated sentence before and after the word that links to the settings.
+	 */
+	public List<String> aroundKeepalives(String sentence) {
+		return List.of(KEEPALIVES.split(sentence, 3));
 	}
 
 	/** Reasons for the report's design, or all reasons if no design is suitable. */

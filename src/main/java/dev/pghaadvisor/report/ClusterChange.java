@@ -48,8 +48,13 @@ public record ClusterChange(Message headline, List<ChangedValue> inputs, List<Ch
 		return this.inputs.stream().filter((one) -> one.words == null || !one.words.label().isEmpty()).toList();
 	}
 
-	/** A value that differs. A missing one is "-". */
-	public record ChangedValue(String name, String then, String now, Message effect, @Nullable FormWords words) {
+	/**
+	 * A value that differs. A missing one is "-".
+	 *
+	 * @param sentence says that a host is added or removed (since schema 16)
+	 */
+	public record ChangedValue(String name, String then, String now, Message effect, @Nullable FormWords words,
+			@Nullable Message sentence) {
 
 		/** The form's label for an inventory field, or else an empty string. */
 		public String label() {

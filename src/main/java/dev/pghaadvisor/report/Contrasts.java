@@ -10,6 +10,7 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,8 @@ final class Contrasts {
 		rows.put(text("reads"), (one) -> text("reads." + one.reads().id()));
 		rows.put(text("other-host"), (one) -> text("other-host." + one.shape().design().id()));
 		rows.put("Planned switchover", (one) -> text(one.shape().holdsClients() ? "held" : "dropped"));
+		rows.put(text("path"), (one) -> text("path." + path(one.shape())));
+		rows.put(text("address"), (one) -> text("address." + path(one.shape())));
 		rows.put(text("operate"), (one) -> operate(one.shape(), other));
 		return rows.entrySet()
 			.stream()
@@ -46,6 +49,10 @@ final class Contrasts {
 		return Stream
 			.concat(Stream.ofNullable(recommendation.assessment()), recommendation.explanation().otherDesign().stream())
 			.toList();
+	}
+
+	private static String path(Shape shape) {
+		return (shape.design() == Design.FULL) ? "full" : shape.entry().balanced() ? "balancer" : "direct";
 	}
 
 	private static String text(String key, Object... arguments) {

@@ -33,14 +33,15 @@ import dev.pghaadvisor.text.Messages;
  * @param splitBrain what keeps two hosts from accepting writes (since schema 12)
  * @param haproxy whether the cluster needs HAProxy (since schema 12)
  * @param layers the offer of own hosts for etcd and HAProxy (since schema 15)
+ * @param withoutEtcd what happens while etcd is unreachable (since schema 16)
  */
 public record Decision(List<Verdict> requirements, List<Order> order, List<Message> migration, List<Message> gains,
 		@Nullable OtherDesign other, List<Message> sizing, @Nullable FewerHosts fewerHosts, List<Message> splitBrain,
-		@Nullable HaproxyAnswer haproxy, @Nullable Layers layers) {
+		@Nullable HaproxyAnswer haproxy, @Nullable Layers layers, @Nullable Message withoutEtcd) {
 
 	/** Blocked advice and reports before schema 10 have no verdicts. */
 	static final Decision NONE = new Decision(List.of(), List.of(), List.of(), List.of(), null, List.of(), null,
-			List.of(), null, null);
+			List.of(), null, null, null);
 
 	public Decision {
 		requirements = List.copyOf(requirements);
@@ -53,11 +54,6 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 
 	/** A smaller size, and the answers that lead to it. */
 	public record FewerHosts(Remedy remedy, ReportView.@Nullable Fix fix) {
-
-		public String line() {
-			return this.remedy.words() + " For the smaller size, answer " + InYaml.pairs(this.remedy.answers()) + "."
-					+ Remedy.inReturn(this.remedy.givesUp());
-		}
 
 	}
 
@@ -76,9 +72,10 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	 *
 	 * @param status met, missed, not-covered or consequence
 	 * @param fix the answers that the remedy leads up to
+	 * @param need the answer that asks for it (since schema 16)
 	 */
 	public record Verdict(String question, Message title, String status, Message reason, @Nullable Remedy remedy,
-			ReportView.@Nullable Fix fix) {
+			ReportView.@Nullable Fix fix, @Nullable Said need) {
 
 		public boolean met() {
 			return this.status.equals(Requirement.Status.MET.id());
@@ -92,21 +89,35 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 			return Message.of("status." + this.status);
 		}
 
-		/** The verdict as one line of a file or a terminal. */
+		/** The reason and the remedy, for a file or a terminal. */
+		public String outcome() {
+			return this.reason + ((this.remedy != null) ? " " + this.remedy.inYaml() : "");
+		}
+
 		public String line() {
-			return "%s, %s: %s%s".formatted(this.title, this.status.replace('-', ' '), this.reason,
-					(this.remedy != null) ? " " + this.remedy.inYaml() : "");
+			return "%s, %s: %s".formatted(this.title, this.status.replace('-', ' '), outcome());
 		}
 
 	}
 
-	/** A link to the same answers with the other design. */
-	public record OtherDesign(Message words, String query) {
+	/**
+	 * A link to the same answers with the other design.
+	 *
+	 * @param asGood says that it meets the same requirements, or null if it doesn't
+	 * (since schema 16)
+	 * @param givesUp what gets worse with it (since schema 16)
+	 */
+	public record OtherDesign(Message words, String query, @Nullable Message asGood, List<Message> givesUp) {
+
+		public OtherDesign {
+			givesUp = ReportView.orEmpty(givesUp);
+		}
+
 	}
 
-	static Decision of(Recommendation recommendation) {
+	static Decision of(Recommendation recommendation, @Nullable Opening opening) {
 		Assessment cluster = recommendation.assessment();
-		if (cluster == null) {
+		if (cluster == null || opening == null) {
 			return NONE;
 		}
 
@@ -117,11 +128,12 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 				overOneServer(cluster),
 				(other.isPresent() && !recommendation.hasLayoutNotice() && plan.advice().allows(shape.design().other()))
 						? other(recommendation, shape.design().other()) : null,
-				Order.sizing(plan), null, SplitBrain.of(plan), HaproxyAnswer.of(recommendation, cluster, other),
+				Order.sizing(plan), null, SplitBrain.of(plan), HaproxyAnswer.of(recommendation, shape, opening),
 				recommendation.explanation()
 					.separateLayers()
 					.map((remedy) -> new Layers(remedy, fix(remedy, recommendation)))
-					.orElse(null));
+					.orElse(null),
+				Message.of(shape.single() ? "without-etcd.server" : "without-etcd.cluster"));
 	}
 
 	/** One server is down for as long as the availability estimate assumes. */
@@ -135,7 +147,11 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	private static OtherDesign other(Recommendation recommendation, Design design) {
 		Map<String, String> query = new HashMap<>(recommendation.given());
 		query.put(Built.DESIGN, design.id());
-		return new OtherDesign(Message.of("decision.take-" + design.id()), ReportView.query(query));
+		Optional<List<Message>> costs = recommendation.explanation().switchTo(design);
+		String key = recommendation.requirements().stream().filter(Requirement::scored).allMatch(Requirement::met)
+				? "decision.both-meet" : "decision.both-meet-the-same";
+		return new OtherDesign(Message.of("decision.take-" + design.id()), ReportView.query(query),
+				costs.isPresent() ? Message.of(key) : null, costs.orElse(List.of()));
 	}
 
 	private static List<Verdict> verdicts(Recommendation recommendation) {
@@ -147,7 +163,8 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 				.filter((way) -> one.scored()
 						|| verdicts.stream().noneMatch((earlier) -> way.equals(earlier.remedy())));
 			verdicts.add(new Verdict(one.question(), Message.of("requirement." + one.question()), one.status().id(),
-					one.reason(), remedy.orElse(null), remedy.map((way) -> fix(way, recommendation)).orElse(null)));
+					one.reason(), remedy.orElse(null), remedy.map((way) -> fix(way, recommendation)).orElse(null),
+					Said.of(recommendation.advice().answers().unadjusted(one.question()))));
 		}
 		return verdicts;
 	}

@@ -23,6 +23,9 @@ final class EarlierReports {
 	/** The last schema that templates/report/earlier.html lays out. */
 	static final int LAST_SCHEMA = 12;
 
+	/** The last schema that templates/report/earlier-document.html lays out. */
+	static final int LAST_WITHOUT_OPENING = 15;
+
 	static final String WHOSE = "These times apply to an application that opens new connections. Replaying WAL takes extra time. "
 			+ "A connection pool might need up to 8 s more (HikariCP backs off after errors).";
 

@@ -5,14 +5,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.forecast.Assessment;
-import dev.pghaadvisor.forecast.ReplicaReads;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
+import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -27,8 +28,6 @@ import dev.pghaadvisor.text.Message;
 public record HaproxyAnswer(boolean needed, Message title, Message effect, List<Flip> flips, Message unless) {
 
 	private static final int MOST_FLIPS = 3;
-
-	private static final int NOTICEABLE_SECONDS = 3;
 
 	/** The most common reasons come first. One question's options are alternatives. */
 	private static final List<String> TO_FULL = List.of("read-scaling now",
@@ -56,8 +55,9 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 
 	/**
 	 * @param answers all answers after the change
+	 * @param question the question that changes (since schema 16)
 	 */
-	public record Flip(Message condition, Map<String, String> answers) {
+	public record Flip(Message condition, Map<String, String> answers, @Nullable String question) {
 
 		public String query() {
 			return ReportView.query(this.answers);
@@ -65,46 +65,22 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 
 	}
 
-	/**
-	 * @param other the other design, if the answers allow it and the page shows more than
-	 * the title
-	 */
-	static HaproxyAnswer of(Recommendation recommendation, Assessment cluster, Optional<Assessment> other) {
+	static HaproxyAnswer of(Recommendation recommendation, Shape shape, Opening opening) {
 		Advice advice = recommendation.advice();
-		Shape shape = cluster.shape();
 		boolean needed = !shape.single() && advice.ruled() == Design.FULL;
 		boolean included = shape.design() == Design.FULL;
-		boolean essential = advice.findings()
-			.stream()
-			.anyMatch((one) -> one.effect() instanceof Effect.RequireFull && !one.rule().equals(PRECAUTION));
-		String wanted = recommendation.keepsRunning() ? "keep" : essential ? "need" : "recommend";
+		String wanted = recommendation.keepsRunning() ? "keep"
+				: advice.findings().stream().anyMatch(HaproxyAnswer::isEssential) ? "need" : "recommend";
 		String title = needed ? (included ? wanted : "add-elsewhere") : (included ? "optional" : "no");
 		return new HaproxyAnswer(needed, Message.of("haproxy." + title),
-				effect(cluster, needed && !essential)
-					.then(other.map((one) -> speed(cluster, one)).orElse(Message.NONE)),
+				shape.single() ? Message.of("haproxy.effect.one-server") : opening.gain().then(opening.price()),
 				advice.given().isPresent() ? List.of() : flips(recommendation, shape),
-				Message.of(needed ? "haproxy.could-skip" : "haproxy.would-add"));
+				Message.of(needed ? "haproxy.could-do-without" : "haproxy.would-come"));
 	}
 
-	private static Message effect(Assessment cluster, boolean judged) {
-		return Message.of(switch (cluster.waitingQuery()) {
-			case OWN_HOSTS, SHARED_HOSTS -> "haproxy.does." + cluster.waitingQuery().id() + (judged ? ".judged" : "");
-			case BALANCER -> "haproxy.does.balancer";
-			case HANGS -> cluster.shape().single() ? "haproxy.effect.one-server"
-					: (cluster.reads() == ReplicaReads.DRIVERS) ? "haproxy.does.drivers" : "haproxy.does.keepalived";
-		});
-	}
-
-	/** HAProxy only gains time against the slow health checks of a load balancer. */
-	private static Message speed(Assessment cluster, Assessment other) {
-		long own = cluster.outage().typical();
-		long others = other.outage().typical();
-		if (cluster.shape().design() == Design.FULL) {
-			return (others - own < NOTICEABLE_SECONDS) ? Message.of("haproxy.speed.no-gain")
-					: Message.of("haproxy.speed.gains", others - own);
-		}
-		return (own - others < NOTICEABLE_SECONDS) ? Message.NONE
-				: Message.of("haproxy.speed.would-gain", own - others);
+	/** Returns whether the simple design wouldn't work at all. */
+	static boolean isEssential(Finding finding) {
+		return finding.effect() instanceof Effect.RequireFull && !finding.rule().equals(PRECAUTION);
 	}
 
 	private static List<Flip> flips(Recommendation recommendation, Shape shape) {
@@ -130,7 +106,7 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 			.filter((changed) -> recommendation.explanation().design(changed) == other)
 			.findFirst()
 			.map((changed) -> new Flip(Message.of("haproxy.if." + question + "." + changed.option(question)),
-					changed.given()));
+					changed.given(), question));
 	}
 
 	/**

@@ -47,16 +47,21 @@ final class KeyResults {
 	 */
 	static String why(Recommendation recommendation) {
 		Advice advice = recommendation.advice();
-		String given = advice.given().orElse("");
-		if (!given.isEmpty() && !isAdvised(advice)) {
-			return given;
+		return overriding(recommendation).orElseGet(() -> (advice.given().orElse("") + " "
+				+ new Arguments(advice).strongest(advice.design()).map(Finding::because).orElse(""))
+			.strip());
+	}
+
+	/** The reason for a cluster that isn't the one that the rules describe. */
+	static Optional<String> overriding(Recommendation recommendation) {
+		Advice advice = recommendation.advice();
+		if (advice.given().isPresent() && !isAdvised(advice)) {
+			return advice.given();
 		}
-		ClusterPlan plan = recommendation.plan();
-		if (plan != null && plan.shape().single() && OtherSite.isWanted(plan) && OtherSite.of(plan).isEmpty()) {
-			return OtherSite.isPossible(plan.shape()) ? "You have one server, so no other host can take over."
-					: Messages.text("why.no-standby-files");
-		}
-		return (given + " " + strongest(advice, advice.design()).map(Finding::because).orElse("")).strip();
+		return Optional.ofNullable(recommendation.plan())
+			.filter((plan) -> plan.shape().single() && OtherSite.isWanted(plan) && OtherSite.of(plan).isEmpty())
+			.map((plan) -> OtherSite.isPossible(plan.shape()) ? "You have one server, so no other host can take over."
+					: Messages.text("why.no-standby-files"));
 	}
 
 	/**
@@ -71,22 +76,11 @@ final class KeyResults {
 		// The notice about the override is always the first warning.
 		String advised = recommendation.warnings().get(0).change();
 		return (isAdvised(advice) || advice.has(Effect.Block.class)) ? advised
-				: advised + " " + strongest(advice, advice.ruled()).map(Finding::because).orElse("");
+				: advised + " " + new Arguments(advice).strongest(advice.ruled()).map(Finding::because).orElse("");
 	}
 
 	private static boolean isAdvised(Advice advice) {
 		return !advice.has(Effect.Block.class) && advice.design() == advice.ruled();
-	}
-
-	private static Optional<Finding> strongest(Advice advice, @Nullable Design design) {
-		return advice.findings()
-			.stream()
-			.filter((finding) -> finding.effect().side().filter((side) -> side == design).isPresent())
-			.max(Comparator.comparing(KeyResults::strength));
-	}
-
-	private static int strength(Finding finding) {
-		return (finding.effect() instanceof Effect.Favour favour) ? favour.weight() : Integer.MAX_VALUE;
 	}
 
 	/**
@@ -137,12 +131,10 @@ final class KeyResults {
 		List<ReportView.Tile> tiles = new ArrayList<>();
 		boolean single = plan.shape().single();
 		if (single) {
-			tiles.add(new OneServer(plan).outage(
-					limit(Shortfalls.allowedOutage(answers), answers, "rto", decision.kept("rto")),
+			tiles.add(new OneServer(plan).outage(limit(Shortfalls.allowedOutage(answers), answers, "rto"),
 					decision.kept("rto")));
 			tiles.add(new OneServer(plan).loss(cluster.serverLoss(),
-					limit(Shortfalls.allowedLoss(answers), answers, "rpo", decision.kept("rpo")),
-					decision.kept("rpo")));
+					limit(Shortfalls.allowedLoss(answers), answers, "rpo"), decision.kept("rpo")));
 		}
 		else {
 			tiles.add(outage(recommendation.explanation().ownForecast().orElseThrow(), answers, decision.kept("rto")));
@@ -189,7 +181,7 @@ final class KeyResults {
 		Forecast lost = own.leaderFailure();
 		int allowed = Shortfalls.allowedOutage(answers);
 		String about = Messages.text("tile.outage");
-		String limit = limit(allowed, answers, "rto", kept);
+		String limit = limit(allowed, answers, "rto");
 		if (bound.unbounded()) {
 			return new ReportView.Tile("outage", about, bound.words(),
 					limit + (lost.unbounded() ? lost.how() : Messages.text("miss.own-delay.because")), kept);
@@ -197,48 +189,45 @@ final class KeyResults {
 		String measured = lost.runs().isEmpty() ? "Not measured with these settings." : "Measured%s: %s."
 			.formatted(lost.earlierFiles() ? " with earlier files" : "", OutageFigures.measured(lost));
 		return new ReportView.Tile("outage", about, Messages.text("tile.about", bound.typical()), limit + measured,
-				kept, Message.of("tile.outage-bound", bound.seconds()));
+				kept, Message.of("tile.worst-case", bound.seconds()));
 	}
 
 	private static ReportView.Tile loss(DataLoss loss, Answers answers, @Nullable Boolean kept) {
 		String about = "Data loss if the leader fails";
-		String limit = limit(Shortfalls.allowedLoss(answers), answers, "rpo", kept);
+		String limit = limit(Shortfalls.allowedLoss(answers), answers, "rpo");
 		if (!loss.possible()) {
-			return new ReportView.Tile("loss", about, loss.words(), limit + Messages.text("tile.no-loss"), kept);
+			return new ReportView.Tile("loss", about, Messages.text("tile.zero"), limit + Messages.text("tile.no-loss"),
+					kept);
 		}
 		return new ReportView.Tile("loss", about, loss.rare() ? loss.words() : Messages.text("tile.under-a-second"),
-				limit.strip(), kept,
+				limit + Messages.text(loss.rare() ? "tile.commits-mostly-wait" : "tile.commits-do-not-wait"), kept,
 				Message.of(loss.rare() ? "tile.rare-bound" : "tile.loss-bound", loss.wholeSeconds(), loss.megabytes()));
 	}
 
 	private static ReportView.Tile year(Availability year, ClusterPlan plan, Optional<Availability> shared,
 			@Nullable Boolean kept) {
 		Answers answers = plan.advice().answers();
-		String excluded = " " + Messages.text("tile.on-call") + " Excludes site and network outages."
-				+ (plan.shape().addOns().monitoring() ? "" : " Assumes your own monitoring.");
+		String assumed = " " + Messages.text("tile.repairs." + answers.option("team"))
+				+ (plan.shape().addOns().monitoring() ? "" : " " + Messages.text("tile.own-monitoring"));
 		String otherwise = shared.filter((one) -> year.fits() && !one.fits())
 			.map((one) -> " Only " + one.percent() + "% if hosts share hardware.")
 			.orElse("");
 		boolean promised = year.budgetSeconds() > 0 && kept != null;
 		return new ReportView.Tile("availability", "Estimated availability", year.percent() + "%",
-				(promised ? "Target: " + year.target() + "%" + unasked(answers, "availability") + "." + otherwise
-						: "No target.") + excluded,
+				((promised ? (answers.isAsked("availability") ? "Target: " + year.target() + "%." : "") + otherwise
+						: "") + assumed)
+					.strip(),
 				kept);
 	}
 
-	/** A default only appears as a limit if the cluster keeps it. */
-	private static String limit(int seconds, Answers answers, String question, @Nullable Boolean kept) {
-		return (kept == null && !answers.isAsked(question)) ? ""
-				: "Limit: %d s%s. ".formatted(seconds, unasked(answers, question));
-	}
-
-	/** Marks limits that the user didn't set. */
-	private static String unasked(Answers answers, String question) {
-		return switch (answers.answer(question).source()) {
-			case DEFAULTED -> " (default)";
-			case DERIVED -> " (assumed)";
-			default -> "";
-		};
+	/** "Why this design" shows the limits that the user didn't set. */
+	private static String limit(int seconds, Answers answers, String question) {
+		if (!answers.isAsked(question)) {
+			return "";
+		}
+		boolean minutes = seconds > 60 && seconds % 60 == 0;
+		return Messages.text("tile.allowed." + ((seconds == 0) ? "nothing" : minutes ? "minutes" : "seconds"),
+				minutes ? seconds / 60 : seconds) + " ";
 	}
 
 	private static List<ReportView.Tile> disaster(Restore restore) {

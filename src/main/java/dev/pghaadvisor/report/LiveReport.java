@@ -9,6 +9,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.bundle.ClientSettings;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.report.ReportView.Change;
@@ -77,6 +78,12 @@ final class LiveReport implements Report {
 
 	private final Supplier<Decision> decision;
 
+	private final Supplier<Optional<Opening>> opening;
+
+	private final Supplier<Optional<DesignReasons>> designReasons;
+
+	private final Supplier<Optional<Drawing>> drawing;
+
 	LiveReport(Recommendation recommendation, @Nullable ClusterChange change) {
 		this.recommendation = recommendation;
 		this.advice = recommendation.advice();
@@ -115,7 +122,12 @@ final class LiveReport implements Report {
 		this.comparison = SingletonSupplier.of(() -> Contrasts.of(recommendation));
 		this.facts = SingletonSupplier.of(() -> ReportViews.facts(this.plan,
 				(change != null) ? change.steps() : Steps.of(recommendation), this.instead.isPresent()));
-		this.decision = SingletonSupplier.of(() -> Decision.of(recommendation));
+		Optional<Assessment> cluster = Optional.ofNullable(recommendation.assessment());
+		this.opening = SingletonSupplier.of(() -> cluster.map((one) -> Opening.of(recommendation, one)));
+		this.designReasons = SingletonSupplier
+			.of(() -> cluster.map((one) -> DesignReasons.of(recommendation, one.shape())));
+		this.drawing = SingletonSupplier.of(() -> cluster.map((one) -> Drawing.of(one.plan())));
+		this.decision = SingletonSupplier.of(() -> Decision.of(recommendation, opening()));
 	}
 
 	/** Every section, with what only the store, the API and the zip need. */
@@ -129,7 +141,23 @@ final class LiveReport implements Report {
 				changes(), warnings(), blockers(), sides(), sizes(), rebuild(), machines(), ports(), settings(),
 				availability(), facts().steps().stream().map(Message::english).toList(), this.recommendation.missing(),
 				(this.plan != null) ? Topology.svg(this.plan) : "", rulesVersion(), generatorVersion(), alternatives(),
-				comparison(), facts(), decision(), this.change, replay(), clientSettings());
+				comparison(), facts(), decision(), this.change, replay(), clientSettings(), opening(), designReasons(),
+				drawing());
+	}
+
+	@Override
+	public @Nullable Opening opening() {
+		return this.opening.get().orElse(null);
+	}
+
+	@Override
+	public @Nullable DesignReasons designReasons() {
+		return this.designReasons.get().orElse(null);
+	}
+
+	@Override
+	public @Nullable Drawing drawing() {
+		return this.drawing.get().orElse(null);
 	}
 
 	@Override

@@ -41,7 +41,7 @@ public record Order(long count, Message kind, Message size) {
 		List<Order> order = new ArrayList<>(
 				machines(plan, plan.shape().nodes()).stream().map(Machines::order).toList());
 		if (plan.shape().addOns().s3()) {
-			order.add(new Order(1, Message.of("order.bucket"), Message.of("order.backup-disk", backupGb(plan))));
+			order.add(new Order(1, Message.of("order.bucket"), backups(plan, backupGb(plan))));
 		}
 		if (plan.shape().entry() == ClientAccess.CLOUD_LB && !plan.advice().answers().is("load-balancer", "existing")) {
 			order.add(new Order(1 + OtherSite.of(plan).filter((other) -> !other.shape().single()).stream().count(),
@@ -74,7 +74,7 @@ public record Order(long count, Message kind, Message size) {
 		reasons.put((answers.is("network", "routed") && plan.shape().entry() == ClientAccess.KEEPALIVED) ? "subnet"
 				: "haproxy", hasOwnHosts(nodes, Role.HAPROXY));
 		reasons.put("standby", OtherSite.of(plan).isPresent() && answers.is("sites", "two", "distant"));
-		reasons.put("backups", plan.shape().extraBackupHost());
+		reasons.put("backup-host", plan.shape().extraBackupHost());
 		return reasons.entrySet()
 			.stream()
 			.filter((one) -> one.getValue() && plan.advice().given().isEmpty())
@@ -117,22 +117,27 @@ public record Order(long count, Message kind, Message size) {
 						Message.of("order.data-and-etcd-disks", data, host.walDiskGb(), SMALL_DISK_GB)),
 				new Machines(nodes.databases() - withEtcdDisk, "database", host.cores(), host.memoryGb(),
 						data + host.walDiskGb(), Message.of("order.data-disks", data, host.walDiskGb())),
-				small(nodes.hosts() - nodes.databases() - nodes.dedicated(Role.HAPROXY) - (onWitness ? 1 : 0), "etcd",
-						"order.ssd", SMALL_DISK_GB),
-				small(nodes.dedicated(Role.HAPROXY), "proxy", "order.ssd", SMALL_DISK_GB)));
+				small(nodes.hosts() - nodes.databases() - nodes.dedicated(Role.HAPROXY) - (onWitness ? 1 : 0), "etcd"),
+				small(nodes.dedicated(Role.HAPROXY), "proxy")));
 		if (onWitness) {
 			machines.add(new Machines(1, "witness", SMALL_CORES, SMALL_MEMORY_GB, SMALL_DISK_GB + backupGb(plan),
-					Message.of("order.witness-disks", SMALL_DISK_GB, backupGb(plan))));
+					Message.of("order.second-disk", SMALL_DISK_GB, backups(plan, backupGb(plan)))));
 		}
 		else if (plan.shape().addOns().backupHost()) {
 			int hosts = other.map(OtherSite::backupHosts).orElse(1);
-			machines.add(small(hosts, "backup", "order.backup-disk", backupGb(plan) / hosts));
+			machines.add(new Machines(hosts, "backup", SMALL_CORES, SMALL_MEMORY_GB, backupGb(plan) / hosts,
+					backups(plan, backupGb(plan) / hosts)));
 		}
 		return machines.stream().filter((one) -> one.count() > 0).toList();
 	}
 
-	private static Machines small(int count, String kind, String disk, int diskGb) {
-		return new Machines(count, kind, SMALL_CORES, SMALL_MEMORY_GB, diskGb, Message.of(disk, diskGb));
+	private static Machines small(int count, String kind) {
+		return new Machines(count, kind, SMALL_CORES, SMALL_MEMORY_GB, SMALL_DISK_GB,
+				Message.of("order.ssd", SMALL_DISK_GB));
+	}
+
+	private static Message backups(ClusterPlan plan, int diskGb) {
+		return Message.of("order.backup-days", diskGb, plan.inventory().get(InventoryFields.BACKUP_RETENTION_DAYS));
 	}
 
 	/**

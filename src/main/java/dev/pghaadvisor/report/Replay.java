@@ -128,6 +128,17 @@ public record Replay(int seconds, LocalDate recorded, List<Side> sides, @Nullabl
 				List.of(side(failure, RecordedSetup.SIMPLE, seconds), side(failure, full, seconds)), failure);
 	}
 
+	/** Keeps the writer and both queries, which show how the designs differ. */
+	public Replay abridged() {
+		List<Message> kept = Stream.of(Run.TRANSACTION, DesignRecording.WAITING, DesignRecording.TUNED)
+			.map(DesignTable::title)
+			.toList();
+		return new Replay(this.seconds, this.recorded, this.sides.stream()
+			.map((side) -> new Side(side.setup(), side.proxies(), side.databases(), side.failed(), side.phases(),
+					side.tracks().stream().filter((track) -> kept.contains(track.client())).toList(), null))
+			.toList(), this.failure);
+	}
+
 	public List<RecordedFailure> failures() {
 		return List.of(RecordedFailure.values());
 	}
@@ -139,7 +150,7 @@ public record Replay(int seconds, LocalDate recorded, List<Side> sides, @Nullabl
 			.toList();
 	}
 
-	private static Take median(RecordedFailure failure, RecordedSetup setup) {
+	static Take median(RecordedFailure failure, RecordedSetup setup) {
 		List<Take> takes = failure.takes(setup)
 			.stream()
 			.sorted(Comparator.comparing((take) -> outage(take, Run.TRANSACTION)))

@@ -86,6 +86,12 @@ public interface Report {
 
 	Decision decision();
 
+	@Nullable Opening opening();
+
+	@Nullable DesignReasons designReasons();
+
+	@Nullable Drawing drawing();
+
 	@Nullable ClusterChange clusterChange();
 
 	@Nullable Replay replay();

@@ -44,6 +44,11 @@ public record ReportLinks(boolean online, boolean posted, Map<String, String> ca
 		return link(query, query.matches("(.*&)?design=.*") ? Built.FIELDS : List.of());
 	}
 
+	/** The link to a topic's questions. */
+	public String questions(String query, String topic) {
+		return link(query, List.of()).replaceFirst("/advice", "/advisor") + "#topic-" + topic;
+	}
+
 	/** Returns whether a remedy's link leads to the cluster that the remedy is about. */
 	public boolean offers(Report view) {
 		return this.online && (view.advised().isEmpty() || this.posted || this.carried.containsKey(Built.DESIGN));

@@ -65,6 +65,10 @@ import org.jspecify.annotations.Nullable;
  * schema 13)
  * @param clientSettings how applications connect, or null without a cluster (since schema
  * 14)
+ * @param opening the verdict, or null without a cluster (since schema 16)
+ * @param designReasons what follows from each topic, or null without a cluster (since
+ * schema 16)
+ * @param drawing the layers, or null without a cluster (since schema 16)
  */
 public record ReportView(int schema, @Nullable String design, String headline, String summary, String why,
 		String margin, String advised, List<Tile> tiles, String cluster, CoverPage sheet, List<GivenAnswer> answers,
@@ -73,10 +77,11 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		List<Port> ports, List<Chosen> settings, @Nullable Budget availability, List<String> steps,
 		List<String> missing, String topology, String rulesVersion, String generatorVersion, Alternatives alternatives,
 		List<Contrast> comparison, Facts facts, Decision decision, @Nullable ClusterChange clusterChange,
-		@Nullable Replay replay, @Nullable ClientSettings clientSettings) implements Report {
+		@Nullable Replay replay, @Nullable ClientSettings clientSettings, @Nullable Opening opening,
+		@Nullable DesignReasons designReasons, @Nullable Drawing drawing) implements Report {
 
 	/** The current schema version. */
-	static final int SCHEMA = 15;
+	static final int SCHEMA = 16;
 
 	/** The option for "I don't know". */
 	private static final String UNKNOWN = "unknown";
@@ -113,7 +118,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return (text != null) ? text : "";
 	}
 
-	private static Message ofRule(String rule, String field, String english) {
+	static Message ofRule(String rule, String field, String english) {
 		return new Message("rule." + rule + "." + field, List.of(), english);
 	}
 
@@ -171,7 +176,8 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 
 	/** The template that lays this report out. */
 	public String layout() {
-		return (this.schema <= EarlierReports.LAST_SCHEMA) ? "report/earlier" : "report/document";
+		return (this.schema <= EarlierReports.LAST_SCHEMA) ? "report/earlier"
+				: (this.schema <= EarlierReports.LAST_WITHOUT_OPENING) ? "report/earlier-document" : "report/document";
 	}
 
 	@Override

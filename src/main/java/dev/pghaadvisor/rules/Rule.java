@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 import dev.pghaadvisor.questionnaire.Answers;
@@ -25,11 +26,13 @@ import org.jspecify.annotations.Nullable;
  * both
  * @param effects the rule's effects, in the order written
  * @param because the reason, in terms that a DBA can assess
+ * @param lead the sentence that opens the verdict if this rule decides, instead of its
+ * reason
  * @param sources one or more sources that support the rule
  * @param traits where and when the rule's warning appears
  */
 public record Rule(String id, String file, Map<String, Set<String>> when, Set<Design> design, Set<Failover> failover,
-		List<Effect> effects, String because, List<RuleSource> sources, WarningTraits traits) {
+		List<Effect> effects, String because, Optional<String> lead, List<RuleSource> sources, WarningTraits traits) {
 
 	public Rule {
 		Map<String, Set<String>> ordered = new LinkedHashMap<>();

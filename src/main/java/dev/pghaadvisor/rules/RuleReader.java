@@ -53,8 +53,8 @@ final class RuleReader {
 
 	/** YAML binding of a rule. */
 	record WrittenRule(String id, @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, List<String>> when, Then then,
-			String because, List<String> sources, Optional<Boolean> onlyWithPlaybooks, Optional<String> denies,
-			Optional<Boolean> losesCommits, Optional<Boolean> normalInALab) {
+			String because, Optional<String> lead, List<String> sources, Optional<Boolean> onlyWithPlaybooks,
+			Optional<String> denies, Optional<Boolean> losesCommits, Optional<Boolean> normalInALab) {
 
 	}
 
@@ -176,10 +176,10 @@ final class RuleReader {
 			this.yaml.problem(entry, "This rule has no effect: add one under 'then'");
 		}
 		else if (!cited.isEmpty()) {
-			this.rules
-				.add(new Rule(written.id(), this.yaml.file(entry), when, designs, failover, effects, written.because(),
-						cited, new WarningTraits(written.onlyWithPlaybooks().orElse(false), written.denies(),
-								written.losesCommits().orElse(false), written.normalInALab().orElse(false))));
+			this.rules.add(new Rule(written.id(), this.yaml.file(entry), when, designs, failover, effects,
+					written.because(), written.lead(), cited,
+					new WarningTraits(written.onlyWithPlaybooks().orElse(false), written.denies(),
+							written.losesCommits().orElse(false), written.normalInALab().orElse(false))));
 		}
 	}
 

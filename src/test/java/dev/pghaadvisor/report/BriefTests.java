@@ -49,9 +49,12 @@ class BriefTests {
 		assertThat(Recommendations.ADVISOR.ruleBook().situations()).isNotEmpty().allSatisfy((situation) -> {
 			Brief brief = brief(situation.answers());
 			Drawing drawing = brief.drawing();
-			assertThat(Stream.concat(drawing.tiers().stream().flatMap((tier) -> tier.nodes().stream()),
-					Stream.concat(drawing.others().stream(), drawing.standby().stream())))
-				.extracting((node) -> node.machine().name())
+			assertThat(Stream.concat(drawing.proxies().stream(),
+					Stream.of(drawing.databases(), drawing.others(), drawing.standby())
+						.flatMap(List::stream)
+						.map(Drawing.Node::machine)))
+				.extracting(ReportView.Machine::name)
+				.filteredOn((name) -> !name.equals("S3"))
 				.containsExactlyInAnyOrderElementsOf(
 						brief.view().machines().stream().map(ReportView.Machine::name).toList());
 		});
@@ -60,19 +63,23 @@ class BriefTests {
 	@Test
 	void drawsTheBackupHostAndTheEntryPoint() {
 		Brief brief = brief(Map.of("criticality", "internal", "backups", "host"));
-		assertThat(brief.drawing().others()).extracting(Drawing.Node::job).isEqualTo(List.of("Backups"));
+		assertThat(brief.drawing().lines()).containsExactly("Applications", "  |",
+				"Virtual IP 192.0.2.100 (Keepalived)", "  |", "[pg1: Leader] [pg2: Replica] [pg3: Replica]",
+				"Patroni and etcd elect the leader", "",
+				"[backup1: Backups] Backups cover 14 days. A restore takes about 68 min.");
 		assertThat(((ReportView) brief.view()).topology()).contains(">backup1<", "<desc id=\"topology-text\">");
-		assertThat(brief.drawing().proxyOnDatabases()).isFalse();
-		assertThat(brief(Map.of("read-scaling", "now")).drawing().proxyOnDatabases()).isTrue();
-		assertThat(brief.drawing().entry()).isEqualTo("virtual IP 192.0.2.100");
-		assertThat(brief(Map.of("network", "aws")).drawing().entry()).isEqualTo("load balancer");
+		assertThat(brief(Map.of("network", "aws")).drawing().entry()).hasToString("Load balancer");
 	}
 
 	@Test
-	void aFailedLeaderCostsAVoteOnlyIfItRunsEtcd() {
-		assertThat(brief(Map.of()).drawing().votesLeft()).isEqualTo(2);
-		Drawing dedicated = brief(Map.of("layers", "separate")).drawing();
-		assertThat(dedicated.votesLeft()).isEqualTo(dedicated.votes());
+	void drawsEachLayerWhereItRuns() {
+		assertThat(brief(Map.of("read-scaling", "now", "pooler", "session")).drawing().lines()).containsSubsequence(
+				"HAProxy on pg1, pg2, pg3: writes on port 5000, reads on port 5001", "PgBouncer pools on port 6000");
+		Drawing apart = brief(Map.of("layers", "separate")).drawing();
+		assertThat(apart.proxies()).extracting(ReportView.Machine::name).containsExactly("lb1", "lb2");
+		assertThat(apart.others()).extracting(Drawing.Node::job).containsExactly("etcd", "etcd", "etcd");
+		assertThat(brief(Map.of("criticality", "lab")).drawing().readWires()).isEmpty();
+		assertThat(brief(Map.of("network", "aws", "read-scaling", "now")).drawing().readWires()).isNotEmpty();
 	}
 
 	private static Brief brief(Map<String, String> answers) {

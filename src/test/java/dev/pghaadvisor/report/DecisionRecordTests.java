@@ -23,12 +23,11 @@ class DecisionRecordTests {
 
 	@Test
 	void statesTheTradeOffAndListsCounterargumentsSeparately() {
-		assertThat(record(WRITER.view(Recommendations.simple())))
-			.contains("**You don't need HAProxy.** Keepalived checks");
+		assertThat(record(WRITER.view(Recommendations.simple()))).contains("so you run no proxy", "In return, a query");
 		Map<String, String> large = Recommendations
 			.answers("criticality=internal&failover-errors=tolerated&workload=large");
 		String record = record(WRITER.view(Recommendations.ADVISOR.consult(large, Map.of())));
-		String against = "Your database is large";
+		String against = "A large database usually";
 		assertThat(record.substring(0, record.indexOf("## Consequences"))).doesNotContain(against);
 		assertThat(record.substring(record.indexOf("## Rejected"))).contains(against);
 	}

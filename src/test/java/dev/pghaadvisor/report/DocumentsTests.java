@@ -61,14 +61,17 @@ class DocumentsTests {
 		ReportView view = WRITER
 			.view(Recommendations.ADVISOR.consult(Map.of("rpo", "zero", "without-standby", answer), Map.of()));
 		assertThat(text(this.documents.markdown(view))).contains(answer.equals("stop")
-				? List.of("**none**", "Data loss, met") : List.of("**usually none**", "Data loss, missed"));
+				? List.of("**zero**",
+						"| Data loss | No lost data | Every commit waits until a second host has it. | Met |")
+				: List.of("**usually none**", "| Data loss | No lost data | The loss is usually none", "| Missed |"));
 	}
 
 	/** Browsers don't print backgrounds by default, and the legend depends on them. */
 	@Test
 	void theHtmlReportUsesTheSameChartStylesAsTheSite() {
 		assertThat(text(this.documents.html(WRITER.view(Recommendations.simple()))))
-			.contains("print-color-adjust: exact", "class=\"replay\"")
+			.contains("print-color-adjust: exact", "class=\"sheet topics\"")
+			.doesNotContain("class=\"replay\"", "In our tests")
 			.contains("<h1>High availability for PostgreSQL</h1>");
 	}
 
@@ -82,7 +85,7 @@ class DocumentsTests {
 	void theHtmlReportIsSelfContained() {
 		String page = text(this.documents.html(WRITER.view(Recommendations.full())));
 		assertThat(page).doesNotContain("<script", "<link", "src=", "@import", "url(", "style=\"");
-		assertThat(page).contains("<figure class=\"drawing\">", "<svg", "<figcaption>");
+		assertThat(page).contains("<figure class=\"drawing\">", "<svg", "Reads: port 5001");
 	}
 
 	@Test
@@ -123,7 +126,7 @@ class DocumentsTests {
 			.doesNotContain("## Before you build")
 			.containsOnlyOnce("## Why there are no files");
 		assertThat(text(this.documents.html(WRITER.view(Recommendations.full()))))
-			.containsSubsequence("class=\"flips\"", "id=\"warnings\"");
+			.containsSubsequence("id=\"why-this-design\"", "id=\"warnings\"");
 	}
 
 	@Test
@@ -139,6 +142,7 @@ class DocumentsTests {
 	private static ReportView hostile(ReportView view) {
 		ReportView.Notice notice = new ReportView.Notice("rule", HOSTILE, HOSTILE, HOSTILE, List.of(), true, "grave",
 				new ReportView.Fix(HOSTILE, HOSTILE, List.of(Message.plain(HOSTILE))), "risk", null, null);
+		Message text = Message.plain(HOSTILE);
 		ReportView.Machine machine = new ReportView.Machine(HOSTILE, HOSTILE, List.of(HOSTILE), HOSTILE);
 		return new ReportView(view.schema(), view.design(), HOSTILE, HOSTILE, HOSTILE, HOSTILE, HOSTILE,
 				List.of(new ReportView.Tile(HOSTILE, HOSTILE, HOSTILE, HOSTILE, false)), HOSTILE,
@@ -152,15 +156,21 @@ class DocumentsTests {
 						3, Map.of()),
 				new Decision(
 						List.of(new Decision.Verdict(HOSTILE, Message.plain(HOSTILE), "missed", Message.plain(HOSTILE),
-								null, notice.fix())),
+								null, notice.fix(), new Said(Message.plain(HOSTILE), true))),
 						view.decision().order(), List.of(Message.plain(HOSTILE)), List.of(), null,
 						List.of(Message.plain(HOSTILE)), null, List.of(Message.plain(HOSTILE)),
 						new HaproxyAnswer(true, Message.plain(HOSTILE), Message.plain(HOSTILE),
-								List.of(new HaproxyAnswer.Flip(Message.plain(HOSTILE), Map.of())),
+								List.of(new HaproxyAnswer.Flip(Message.plain(HOSTILE), Map.of(), HOSTILE)),
 								Message.plain(HOSTILE)),
-						null),
-				null, view.replay(), new ClientSettings(List.of(Message.plain(HOSTILE)), List
-					.of(new ClientSettings.Driver(HOSTILE, Message.plain(HOSTILE), HOSTILE, Message.plain(HOSTILE)))));
+						null, Message.plain(HOSTILE)),
+				null, view.replay(),
+				new ClientSettings(List.of(Message.plain(HOSTILE)),
+						List.of(new ClientSettings.Driver(
+								HOSTILE, Message.plain(HOSTILE), HOSTILE, Message.plain(HOSTILE)))),
+				new Opening(text, List.of(text), text, text, text),
+				new DesignReasons(List.of(new DesignReasons.Topic(HOSTILE, HOSTILE, List.of(),
+						List.of(new Said(text, true)), List.of(text), List.of(), "either", true)), text, true, HOSTILE),
+				new Drawing(List.of(machine), text, true, text));
 	}
 
 	private static String text(byte[] bytes) {

@@ -62,14 +62,14 @@ class HaproxyAnswerTests {
 	@Test
 	void aNeedIsToldFromAJudgement() {
 		HaproxyAnswer reads = view(Map.of("read-scaling", "now"), Map.of()).decision().haproxy();
-		assertThat(reads.title() + " " + reads.effect()).startsWith("You need").doesNotContain("judgement");
+		assertThat(reads.title() + " " + reads.effect()).startsWith("You need").contains("spreads reads");
 		for (String answer : List.of("criticality=business", "criticality=mission-critical", "workload=large",
 				"failover-errors=not-tolerated")) {
 			ReportView view = view(Recommendations.answers("derive=all&" + answer), Map.of());
 			HaproxyAnswer haproxy = view.decision().haproxy();
 			assertThat(haproxy.title() + " " + view.brief().why() + haproxy.effect()).startsWith("We recommend")
-				.contains("judgement", "connection settings")
-				.doesNotContain("read");
+				.contains("measured with keepalives on")
+				.doesNotContain("read", "grow");
 		}
 	}
 
@@ -93,7 +93,7 @@ class HaproxyAnswerTests {
 	@Test
 	void theAnswerOnlyClaimsASpeedThatTheForecastsShow() {
 		assertThat(view(Map.of(), Map.of()).decision().haproxy().effect().english())
-			.contains("A failover takes about as long in both.");
+			.contains("the failover itself is no faster");
 		assertThat(
 				view(Map.of("network", "aws", "routing", "advanced"), Map.of()).decision().haproxy().effect().english())
 			.containsPattern("shortens a failover by \\d+ s");

@@ -29,9 +29,9 @@ class KeyResultsTests {
 	@Test
 	void defaultsAreNotShownAsGivenAnswers() {
 		assertThat(view(Map.of()).tiles()).extracting(ReportView.Tile::wish)
-			.anyMatch((wish) -> wish.startsWith("Limit: 60 s (default)"));
+			.noneMatch((wish) -> wish.contains("You allow"));
 		assertThat(view(Map.of("rto", "30s")).tiles()).extracting(ReportView.Tile::wish)
-			.anyMatch((wish) -> wish.startsWith("Limit: 30 s."));
+			.anyMatch((wish) -> wish.startsWith("You allow 30 s."));
 	}
 
 	@Test
@@ -78,7 +78,7 @@ class KeyResultsTests {
 	@Test
 	void theOutageFigureIncludesPoolsAndQueriesOnReplicas() {
 		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).note())
-			.startsWith("At most 75 s, if the replicas keep up.");
+			.startsWith("The worst case is 75 s, if the replicas keep up.");
 		assertThat(view(Map.of("read-scaling", "now", "rto", "60s")).tiles().get(0))
 			.extracting(ReportView.Tile::value, ReportView.Tile::kept)
 			.containsExactly("about 28 s", false);

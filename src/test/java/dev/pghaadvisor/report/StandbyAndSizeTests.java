@@ -94,7 +94,7 @@ class StandbyAndSizeTests {
 		ReportView view = view("workload=small");
 		assertThat(view.decision().order()).map(Order::toString)
 			.containsExactly("3 × Database host: 2 cores, 4 GB of RAM, 100 GB for data, 25 GB for WAL",
-					"1 × Backup host: 2 cores, 4 GB of RAM, 200 GB for backups");
+					"1 × Backup host: 2 cores, 4 GB of RAM, 200 GB for 14 days of backups");
 		assertThat(view.decision().sizing()).map(Message::english)
 			.first()
 			.isEqualTo("In total: 4 machines, 8 cores, 16 GB of RAM and 575 GB of disk.");

@@ -180,7 +180,7 @@ class ProofsTests {
 		Rule ttl = BOOK.resolver().setting("ttl").get(0);
 		List<Rule> rules = new ArrayList<>(BOOK.rules());
 		rules.add(new Rule("says-otherwise", "settings.yaml", ttl.when(), ttl.design(), ttl.failover(),
-				List.of(new Effect.SetValue("ttl", "30")), "It disagrees.", ttl.sources(), ttl.traits()));
+				List.of(new Effect.SetValue("ttl", "30")), "It disagrees.", ttl.lead(), ttl.sources(), ttl.traits()));
 		assertThat(PROOFS.settings(onlyTtl(BOOK, rules)))
 			.anySatisfy((wrong) -> assertThat(wrong).startsWith("ttl is set to"));
 	}

@@ -46,7 +46,7 @@ class StoredSchemasTests {
 		StoredReport report = stored("1");
 		assertThat(report.view().schema()).isEqualTo(1);
 		assertThat(report.view().headline()).isEqualTo("The simple design fits");
-		assertThat(report.view().brief().drawing().entry()).isEqualTo("virtual IP 192.0.2.100");
+		assertThat(report.view().brief().earlierDrawing().entry()).isEqualTo("virtual IP 192.0.2.100");
 		assertThat(report.view().settings()).isNotEmpty();
 		assertThat(report.view().sides()).allSatisfy((side) -> assertThat(side.measured()).isEmpty());
 		assertThat(new String(this.writer.html(report.view()))).contains("The simple design fits", "<svg")
@@ -73,8 +73,16 @@ class StoredSchemasTests {
 				view.headline(), view.warnings().get(0).message(),
 				view.inOnePiece() ? view.sizes().get(0).name() : "report-details.md", view.machines().get(0).name(),
 				"<svg");
-		assertThat(view.brief().drawing().tiers()).isNotEmpty();
+		assertThat(view.brief().earlierDrawing().tiers()).isNotEmpty();
 		assertThat(view.tiles()).hasSize(schema.equals("3") ? 0 : (view.schema() < 11) ? 4 : 6);
+	}
+
+	@Test
+	void schemaSixteenShowsItsOwnVerdictReasonsAndDrawing() {
+		ReportView view = stored("16").view();
+		assertThat(HtmlUtils.htmlUnescape(new String(this.writer.html(view), StandardCharsets.UTF_8))).contains(
+				view.opening().toString(), view.designReasons().topics().get(0).consequence(),
+				view.drawing().backups().english());
 	}
 
 	@Test

@@ -44,9 +44,9 @@ class ReadingIT extends BrowserTest {
 		cases.forEach((name, answers) -> {
 			page.navigate(GivenAnswers.link("/advice", answers));
 			words.put(name, WORD.matcher(page.innerText("body")).results().count());
-			limits.put(name, (page.locator("#requirements :is(.missed, .consequence)").count() > 0) ? 450L : 375L);
-			assertThat(page.locator(".next > :not(small)").allInnerTexts()).isIn(List.of("Get the files", "Share"),
-					List.of("Share"));
+			limits.put(name, (page.locator("#requirements :is(.missed, .consequence)").count() > 0) ? 525L : 450L);
+			assertThat(page.locator(".next > :not(small, #try)").allInnerTexts())
+				.isIn(List.of("Get the files", "Share"), List.of("Share"));
 		});
 		assertThat(words).isNotEmpty()
 			.allSatisfy((id, count) -> assertThat(count).as(id).isBetween(20L, limits.get(id)));
@@ -77,9 +77,10 @@ class ReadingIT extends BrowserTest {
 		Page reader = open(desktop());
 		reader.navigate(author.url());
 		assertThat(reader.innerText("main"))
-			.containsSubsequence("Proposed by: Platform team", "Created on", "A single server", "We recommend HAProxy",
-					"Build the full design", "Meets 4 of 4 requirements", "What to order", "Main risks",
-					"Open decisions", "etcd records the current leader", "Download the files")
+			.containsSubsequence("Proposed by: Platform team", "Created on", "We recommend the full design",
+					"Debian 13", "A single server", "Why this design", "Meets 4 of 4 requirements", "You need",
+					"You get", "What to order", "Main risks", "If etcd is unreachable", "Open decisions",
+					"etcd records the current leader", "Download the files")
 			.containsOnlyOnce("Download the files");
 	}
 
@@ -170,8 +171,8 @@ class ReadingIT extends BrowserTest {
 		page.click("#share");
 		page.waitForURL("**/r/*");
 		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
-		var costs = page.locator(".costs").boundingBox();
-		assertThat(costs.y + costs.height).isLessThan(1016);
+		var reasons = page.locator(".topics").boundingBox();
+		assertThat(reasons.y + reasons.height).isLessThan(1016);
 	}
 
 	private Page withClipboard() {

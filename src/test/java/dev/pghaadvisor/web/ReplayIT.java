@@ -2,12 +2,18 @@ package dev.pghaadvisor.web;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ReducedMotion;
+import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.web.input.GivenAnswers;
 import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Autowired;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +23,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ReplayIT extends BrowserTest {
 
 	private static final String SHOWN = ".stage:not([hidden]) ";
+
+	@Autowired
+	private Advisor advisor;
 
 	@Test
 	void oneControlPlaysBothDesigns() {
@@ -54,15 +63,21 @@ class ReplayIT extends BrowserTest {
 	}
 
 	@Test
-	void aReportPrintsOnFourPages() {
+	void aReportPrintsOnThreePagesForOneSite() {
 		Page page = open(desktop());
-		for (String answers : List.of("", "&criticality=lab", "&criticality=revenue&sites=distant&read-scaling=now")) {
-			page.navigate("/advice?derive=all" + answers);
+		Map<String, Long> limits = new TreeMap<>(Map.of("/advice?derive=all&network=aws&existing-data=other", 3L,
+				"/advice?derive=all&criticality=revenue&sites=distant&read-scaling=now", 4L));
+		this.advisor.ruleBook()
+			.presets()
+			.forEach((preset) -> limits.put(GivenAnswers.link("/advice", preset.answers()), 3L));
+		limits.forEach((address, limit) -> {
+			page.navigate(address);
 			page.click("#share");
 			page.waitForURL("**/r/*");
 			String pdf = new String(page.pdf(new Page.PdfOptions().setFormat("A4")), StandardCharsets.ISO_8859_1);
-			assertThat(Pattern.compile("/Type /Page\\b").matcher(pdf).results().count()).as(answers).isBetween(2L, 4L);
-		}
+			assertThat(Pattern.compile("/Type /Page\\b").matcher(pdf).results().count()).as(address)
+				.isBetween(2L, limit);
+		});
 	}
 
 }

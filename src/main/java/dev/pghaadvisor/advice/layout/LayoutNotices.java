@@ -33,6 +33,8 @@ public final class LayoutNotices {
 
 	public static final String DESIGN_KEPT = "design-is-kept";
 
+	public static final String DESIGN_CHOSEN = "design-was-chosen";
+
 	private static final String WITH_HOSTS = "layout.with-hosts";
 
 	private LayoutNotices() {
@@ -62,7 +64,7 @@ public final class LayoutNotices {
 		Message advised = Message.of("chosen.instead-of-" + design.other().id());
 		return Optional
 			.of(wish.kept() ? of(DESIGN_KEPT, files, advised.then(Message.of("kept.design.change")), wish.because())
-					: of("design-was-chosen", files, advised, wish.because()));
+					: of(DESIGN_CHOSEN, files, advised, wish.because()));
 	}
 
 	/** Says that a running cluster differs from what a new one would get. */

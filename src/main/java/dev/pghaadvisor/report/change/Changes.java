@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,7 +47,7 @@ public final class Changes {
 			.filter((one) -> !(one.what().equals("virtualRouterId")
 					&& change.differs((plan) -> plan.inventory().find(InventoryFields.VIP))))
 			.map((one) -> new ClusterChange.ChangedValue(one.what(), one.then(), one.now(), effect(one, change),
-					FieldLabels.words(one, advisor.questionnaire())))
+					FieldLabels.words(one, advisor.questionnaire()), sentence(one, change).orElse(null)))
 			.toList();
 		String name = running.plan().inventory().cluster().value();
 		List<Message> refusals = Refusals.of(change, settings);
@@ -68,6 +69,20 @@ public final class Changes {
 		return new ClusterChange(headline(procedure, inputs, name), inputs, settings.values(), impact.postgresql(),
 				impact.switchovers(), impact.actions(), impact.clients(), verdicts(advisor, change),
 				warnings(advisor, change), List.of(), procedure.byHand(), procedure.commands(), "");
+	}
+
+	private static Optional<Message> sentence(Difference one, SiteChange change) {
+		boolean added = one.then().equals("-");
+		return (added ? change.now() : change.then()).hosts()
+			.stream()
+			.filter((host) -> one.what().equals("hosts " + host.name()) && (added || one.now().equals("-")))
+			.findFirst()
+			.map((host) -> Message.of(added ? "change.add-host." + mainRole(host).id() : "change.remove-host",
+					host.name().value(), host.address().value()));
+	}
+
+	private static Role mainRole(Host host) {
+		return Stream.of(Role.POSTGRESQL, Role.HAPROXY).filter(host::has).findFirst().orElse(Role.ETCD);
 	}
 
 	private static Message effect(Difference one, SiteChange change) {

@@ -54,7 +54,7 @@ record SettingChanges(List<Difference> all, int version) {
 			.map((one) -> new ClusterChange.ChangedValue(one.what(), one.then(), one.now(),
 					Message.of(restarts(one.what()) ? "change.needs-restart"
 							: one.what().contains(".") ? "change.needs-either" : "change.needs-reload"),
-					null))
+					null, null))
 			.toList();
 	}
 

@@ -6,14 +6,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Evaluation;
 import dev.pghaadvisor.forecast.evidence.RecordedFailure;
 import dev.pghaadvisor.forecast.evidence.RecordedSetup;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.report.Drawing;
 import dev.pghaadvisor.report.Replay;
-import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.report.ReplayConclusion;
+import dev.pghaadvisor.report.ReportView.Machine;
 import dev.pghaadvisor.rules.Preset;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import jakarta.servlet.http.HttpServletResponse;
@@ -28,7 +36,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The home page: the question, the replay and the presets. */
+/** The home page: the two designs, the presets and the replay. */
 @Controller
 class HomeController {
 
@@ -55,9 +63,17 @@ class HomeController {
 					.mapToObj((index) -> preset(index, evaluations.get(index), comparison))
 					.toList());
 		content.put("comparison", comparison);
-		content.put("without", Claim.leadingTo(Design.SIMPLE, this.advisor.ruleBook()));
-		content.put("with", Claim.leadingTo(Design.FULL, this.advisor.ruleBook()));
+		content.put("designs", Stream.of(Footprint.SIMPLE_3, Footprint.FULL_3).map(this::design).toList());
 		return content;
+	}
+
+	private DesignCard design(Footprint size) {
+		List<Machine> hosts = new Shape(size.design(), size, ClientAccess.KEEPALIVED, Platform.DEBIAN_13).slots()
+			.stream()
+			.map((host) -> new Machine(host.name().value(), "", host.roles().stream().map(Role::id).toList(), ""))
+			.toList();
+		return new DesignCard(size.design().id(), Drawing.of(hosts, Drawing.entry(ClientAccess.KEEPALIVED.id(), "")),
+				Claim.leadingTo(size.design(), this.advisor.ruleBook()));
 	}
 
 	/** Returns plain text to command-line clients and HTML to browsers. */
@@ -70,8 +86,10 @@ class HomeController {
 			return ResponseEntity.ok().contentType(MediaType.TEXT_PLAIN).body(this.help.text());
 		}
 		model.addAllAttributes(this.content.get());
-		model.addAttribute("replay",
-				Replay.of(chosen(failure, RecordedFailure.POWER_LOSS), chosen(setup, RecordedSetup.VIP_ON_LEADER)));
+		Replay replay = Replay.of(chosen(failure, RecordedFailure.POWER_LOSS),
+				chosen(setup, RecordedSetup.VIP_ON_LEADER));
+		model.addAttribute("replay", replay.abridged());
+		model.addAttribute("conclusion", ReplayConclusion.of(replay));
 		return "home";
 	}
 
@@ -98,6 +116,11 @@ class HomeController {
 				comparison.differencesFromDefault(index), neighbour, comparison.differencesFromPrevious(index),
 				GivenAnswers.link("/advice", given), GivenAnswers.link("/advisor", given),
 				GivenAnswers.link("/compare", Map.of("b", GivenAnswers.query(given))));
+	}
+
+	/** A design, and the situations that it fits. */
+	record DesignCard(String id, Drawing drawing, List<Claim> claims) {
+
 	}
 
 	/**

@@ -47,7 +47,7 @@ final class RuleTexts {
 
 	private void add(Rule rule) {
 		String key = "rule." + rule.id();
-		add(key, "because", rule.because());
+		add(key, "because", rule.because(), "lead", rule.lead().orElse(""));
 		rule.effects().forEach((effect) -> add(key, "message", effect.message(), "change", effect.change()));
 	}
 

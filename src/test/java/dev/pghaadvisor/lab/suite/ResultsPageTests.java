@@ -5,7 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
+import dev.pghaadvisor.forecast.evidence.QueryWait;
 import dev.pghaadvisor.support.PublishedTable;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +33,36 @@ class ResultsPageTests {
 			.orElse(List.of())
 			.forEach((figure) -> table.append("| ").append(figure.replaceAll("[:;] ", " | ")).append(" |\n"));
 		PublishedTable.compare(Path.of("src/test/resources/records/benchmark.md"), table.toString());
+	}
+
+	@Test
+	void theVerdictQuotesEveryDriversLatestWait() throws IOException {
+		StringBuilder waits = new StringBuilder(
+				"# Seconds until a waiting query got its error. Generated from the records of the suite clients.\n");
+		waits.append(waits("simple", "02-leader-dies", "simple design, waiting query, vip: "));
+		waits.append(waits("full", "05-proxy-dies", "full design, waiting query: "));
+		Path file = Path.of("src/main/resources", QueryWait.DRIVERS);
+		if (System.getProperty("goldens", "").equals("update")) {
+			Files.writeString(file, waits);
+		}
+		assertThat(Files.readString(file)).as("Regenerate the file with -Dgoldens=update")
+			.isEqualTo(waits.toString())
+			.contains("simple.libpq=", "full.libpq=");
+	}
+
+	private static String waits(String design, String step, String figure) throws IOException {
+		String latest = Run.recorded()
+			.stream()
+			.filter((run) -> run.suite().equals("clients"))
+			.flatMap((run) -> run.step(step).filter(Run.Step::passed).stream())
+			.flatMap((passed) -> passed.figures().stream().filter((one) -> one.startsWith(figure)))
+			.reduce((earlier, later) -> later)
+			.orElseThrow();
+		return Pattern.compile("[:,] (\\w+) (\\d+) s")
+			.matcher(latest)
+			.results()
+			.map((wait) -> design + "." + wait.group(1) + "=" + wait.group(2) + "\n")
+			.collect(Collectors.joining());
 	}
 
 	@Test

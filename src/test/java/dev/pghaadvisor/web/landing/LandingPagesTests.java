@@ -31,23 +31,25 @@ class LandingPagesTests {
 	private MockMvcTester mvc;
 
 	@Test
-	void opensWithTheQuestionAndTheReplay() {
+	void saysWhatTheAdvisorDoesBeforeTheDesignsThePresetsAndTheReplay() {
 		assertThat(this.mvc.get().uri("/")).bodyText()
-			.containsSubsequence("<h1>Does your Patroni cluster need HAProxy?", "Start with the questions",
-					"class=\"replay\"", "Keepalived alone", "with the VIP on the leader", "still waiting",
-					"still waiting", "schematic");
+			.containsSubsequence("<h1>Plan a PostgreSQL cluster", "Start with the questions", "id=\"simple\"",
+					"class=\"drawing\"", "id=\"full\"", "Reads: port 5001", "id=\"presets\"", "class=\"replay\"",
+					"Keepalived alone", "with the VIP on the leader", "still waiting", "still waiting", "schematic")
+			.doesNotContain("connection pool");
 		assertThat(this.mvc.get().uri("/evidence")).bodyText()
 			.contains("id=\"designs\"", "Debian 13</span> <b class=\"proven\">proven</b>")
 			.containsPattern("Ubuntu[^<]*</span> <b>not tried");
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "failure=other-host&setup=vip-on-leader, No client is left hanging, default settings hangs",
-			"failure=power-loss&setup=own-hosts, default settings hangs, No client is left hanging",
-			"failure=typo&setup=typo, default settings hangs, default settings hangs" })
-	void theReplayShowsTheChosenFailureWithBothConclusions(String query, String simple, String full) {
+	@CsvSource({
+			"failure=other-host&setup=vip-on-leader, Writes continue in the simple design, only hangs behind HAProxy",
+			"failure=power-loss&setup=own-hosts, Writes resume about as fast, only hangs without HAProxy",
+			"failure=typo&setup=typo, Writes resume about as fast, hangs in both designs" })
+	void theReplayEndsWithTheChosenFailuresConclusion(String query, String writes, String hanging) {
 		assertThat(this.mvc.get().uri("/?" + query)).bodyText()
-			.containsSubsequence("Keepalived alone:", simple, "HAProxy:", full);
+			.containsSubsequence(writes, "a running query waits", hanging);
 	}
 
 	@Test
@@ -58,14 +60,14 @@ class LandingPagesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "SIMPLE, internal drivers balancer, need HAProxy",
-			"FULL, business reads subnets, (You need|We recommend) HAProxy" })
+	@CsvSource({ "SIMPLE, internal drivers balancer, We recommend the simple",
+			"FULL, business reads subnets, (You need|We recommend) the full" })
 	void eachClaimLeadsToItsAnswer(Design design, String ids, String answer) {
 		List<Claim> claims = Claim.leadingTo(design, RuleBook.bundled());
 		assertThat(claims).extracting(Claim::id).containsExactly(ids.split(" "));
 		claims.forEach((claim) -> assertThat(this.mvc.get().uri(claim.link())).hasStatusOk()
 			.bodyText()
-			.containsPattern("id=\"verdict\"><span[^>]*>[^<]*" + answer + "<"));
+			.containsPattern("id=\"verdict\">" + answer));
 	}
 
 	@Test

@@ -23,9 +23,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PlainEnglishTests {
 
 	private static final Set<String> TEXTS = Set.of("title", "intro", "text", "why", "label", "meaning", "because",
-			"message", "change", "description", "told");
+			"lead", "message", "change", "description", "told");
 
-	private static final Set<String> HINTS = Set.of("intro", "why", "meaning");
+	private static final Set<String> HINTS = Set.of("intro", "why", "meaning", "lead");
 
 	private static final int WORDS_OF_A_LABEL = 3;
 
@@ -37,7 +37,7 @@ class PlainEnglishTests {
 			faults.addAll(PlainEnglish.faults(text));
 			PlainEnglish.crowded(text).forEach((sentence) -> faults.add("should be two sentences: " + sentence));
 			if (key.equals("label") && text.split(" ").length > WORDS_OF_A_LABEL
-					&& !text.equals("We already have backups")) {
+					&& !text.equals("We already have backups") && !text.startsWith("Yes, ")) {
 				faults.add("a label has at most %d words: %s".formatted(WORDS_OF_A_LABEL, text));
 			}
 			if (HINTS.contains(key) && PlainEnglish.sentences(text).size() > 1) {

@@ -41,9 +41,17 @@ class AdvicePageTests {
 
 	@Test
 	void flagsASuggestedChangeThatMissesARequirement() {
-		assertThat(this.mvc.get().uri("/advice?availability=99.99&read-scaling=now&rpo=zero&rto=45s")).bodyText()
-			.contains("run a load balancer</a><small> <span>(misses a requirement)</span>",
-					"can list several hosts</a></li>");
+		String address = "/advice?availability=99.99&read-scaling=now&rpo=zero&rto=45s";
+		assertThat(this.mvc.get().uri(address)).bodyText().contains("can list several hosts</a>.");
+		assertThat(this.mvc.get().uri(address + "&drivers=single-host")).bodyText()
+			.contains("run a load balancer</a> <small>(misses a requirement)</small>.");
+	}
+
+	@Test
+	void eachTopicLinksToItsQuestionsWithTheSameAnswers() {
+		assertThat(this.mvc.get().uri("/advice?rpo=zero&derive=all&databaseSizeGb=70")).bodyText()
+			.containsPattern("href=\"/advisor[?](?=[^\"]*rpo=zero)(?=[^\"]*databaseSizeGb=70)[^\"]*#topic-sla\"");
+		assertThat(this.mvc.get().uri("/advisor?rpo=zero")).bodyText().contains("id=\"topic-sla\"");
 	}
 
 	@Test

@@ -80,9 +80,7 @@ class SafeDefaultsTests {
 				.getResponse()
 				.getHeader(HttpHeaders.LOCATION)))
 			.bodyText()
-			.contains("Limit: 3600 s (assumed)")
-			.containsSubsequence("You answered:", "We assumed:", "RTO: An hour")
-			.doesNotContainPattern("You answered:.*RTO: An hour");
+			.contains("Internal tool</span>", "Outages under an hour*</span>", "* We assumed this answer.");
 		Answers wizard = Answers.of(this.advisor.questionnaire(), Map.of("derive", "all"));
 		assertThat(this.advisor.ruleBook()
 			.rules()

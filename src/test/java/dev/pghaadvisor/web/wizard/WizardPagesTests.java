@@ -165,7 +165,7 @@ class WizardPagesTests {
 		assertThat(result).hasStatusOk()
 			.doesNotContainHeader("HX-Push-Url")
 			.bodyText()
-			.contains("<html", "Full, 3 hosts", "You could skip it if")
+			.contains("<html", "Full, 3 hosts")
 			.doesNotContain("class=\"asked\"");
 	}
 

@@ -1,0 +1,168 @@
+package dev.pghaadvisor.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.forecast.Assessment;
+import dev.pghaadvisor.forecast.evidence.QueryWait;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.text.Message;
+
+/**
+ * The verdict: the user's reason for a design, what it gains and what it costs.
+ * docs/simple-or-full.md has the measurements behind its sentences.
+ *
+ * @param setup the machines, the operating system and PostgreSQL's version
+ */
+public record Opening(Message title, List<Message> setup, Message reason, Message gain, Message price) {
+
+	private static final int NOTICEABLE_SECONDS = 3;
+
+	public Opening {
+		setup = List.copyOf(setup);
+	}
+
+	static Opening of(Recommendation recommendation, Assessment cluster) {
+		ClusterPlan plan = cluster.plan();
+		Optional<Finding> deciding = new Arguments(recommendation.advice()).deciding();
+		Message reason = reason(recommendation, deciding, plan.shape().single());
+		if (plan.shape().single()) {
+			String kind = OtherSite.of(plan).isPresent() ? "two-servers" : "one-server";
+			return new Opening(Message.of("opening." + (recommendation.keepsRunning() ? "keep." : "build.") + kind),
+					setup(plan), reason, Message.of("gain." + kind), OtherSite.of(plan).isPresent()
+							? Message.of("price.two-servers") : Message.of("price.one-server", cluster.repairHours()));
+		}
+		Message title = Message.of("opening." + urging(recommendation) + "." + plan.shape().design().id());
+		OptionalLong saved = saved(cluster, recommendation.explanation().otherDesign());
+		return (plan.shape().design() == Design.FULL)
+				? new Opening(title, setup(plan), reason, fullGain(plan.shape(), deciding, saved),
+						fullPrice(plan, saved))
+				: new Opening(title, setup(plan), reason, simpleGain(plan.shape()), simplePrice(plan.shape(), saved));
+	}
+
+	private static String urging(Recommendation recommendation) {
+		Advice advice = recommendation.advice();
+		if (recommendation.keepsRunning()) {
+			return "keep";
+		}
+		if (advice.design() != advice.ruled()) {
+			return recommendation.hasChosenDesign() ? "chosen" : "hosts";
+		}
+		return (advice.design() == Design.FULL && advice.findings().stream().anyMatch(HaproxyAnswer::isEssential))
+				? "need" : "recommend";
+	}
+
+	private static Message reason(Recommendation recommendation, Optional<Finding> deciding, boolean single) {
+		Advice advice = recommendation.advice();
+		if (recommendation.hasChosenDesign()) {
+			return Message.of("reason.chosen-over-" + advice.ruled().id());
+		}
+		return KeyResults.overriding(recommendation)
+			.map(Message::plain)
+			.or(() -> deciding.map((one) -> recommendation.explanation()
+				.lead(one)
+				.map((lead) -> ReportView.ofRule(one.rule(), "lead", lead))
+				.orElse(ReportView.ofRule(one.rule(), "because", one.because()))))
+			// One typed host leaves no rule that takes a side.
+			.or(() -> advice.given().filter((any) -> single).map(Message::plain))
+			.orElse(Message.of("reason.tie"));
+	}
+
+	/**
+	 * The seconds by which HAProxy shortens a failover, or empty if we don't know. It
+	 * only gains time against the slow health checks of a load balancer.
+	 */
+	private static OptionalLong saved(Assessment cluster, Optional<Assessment> other) {
+		if (other.isEmpty()) {
+			return (cluster.shape().entry() == ClientAccess.KEEPALIVED) ? OptionalLong.of(0) : OptionalLong.empty();
+		}
+		long longer = other.get().outage().typical() - cluster.outage().typical();
+		long saved = (cluster.shape().design() == Design.FULL) ? longer : -longer;
+		return OptionalLong.of((saved < NOTICEABLE_SECONDS) ? 0 : saved);
+	}
+
+	/** The waits were only measured behind a virtual IP. */
+	private static Message fullGain(Shape shape, Optional<Finding> deciding, OptionalLong saved) {
+		if (deciding
+			.filter((one) -> one.effect().side().equals(Optional.of(Design.FULL))
+					&& one.answers().containsKey("read-scaling"))
+			.isPresent()) {
+			return Message.of("gain.reads");
+		}
+		if (saved.orElse(0) > 0) {
+			return Message.of("gain.faster", saved.getAsLong());
+		}
+		return (shape.entry() == ClientAccess.KEEPALIVED)
+				? Message.of("gain.waiting", QueryWait.in(Design.FULL).words(), QueryWait.in(Design.SIMPLE).words())
+				: Message.of(shape.entryOnDatabaseHosts() ? "gain.closes.shared" : "gain.closes");
+	}
+
+	private static Message fullPrice(ClusterPlan plan, OptionalLong saved) {
+		int machines = plan.shape().nodes().dedicated(Role.HAPROXY)
+				+ OtherSite.of(plan).map((other) -> other.shape().nodes().dedicated(Role.HAPROXY)).orElse(0);
+		String speed = (saved.orElse(1) == 0) ? ".no-faster" : "";
+		return (machines == 0) ? Message.of("price.shared" + speed) : Message.of("price.machines" + speed, machines);
+	}
+
+	private static Message simpleGain(Shape shape) {
+		return Message.of((shape.entry() == ClientAccess.KEEPALIVED) ? "gain.vip" : "gain.no-proxy");
+	}
+
+	private static Message simplePrice(Shape shape, OptionalLong saved) {
+		if (saved.orElse(0) > 0) {
+			return Message.of("price.slower", saved.getAsLong());
+		}
+		return shape.entry().balanced() ? Message.of("price.balancer")
+				: Message.of("price.waiting", QueryWait.in(Design.SIMPLE).words(), QueryWait.in(Design.FULL).words());
+	}
+
+	private static List<Message> setup(ClusterPlan plan) {
+		Shape shape = plan.shape();
+		Nodes nodes = shape.nodes();
+		Optional<OtherSite> other = OtherSite.of(plan);
+		int proxies = nodes.dedicated(Role.HAPROXY);
+		int voters = nodes.hosts() - nodes.databases() - proxies;
+		List<Message> setup = new ArrayList<>();
+		count(setup, "databases", nodes.databases());
+		count(setup, "proxies", proxies);
+		count(setup, nodes.etcdOnDatabaseHosts() ? "witnesses" : "voters", voters);
+		count(setup, "standby", other.map((site) -> site.shape().nodes().hosts()).orElse(0));
+		count(setup, "backups", shape.extraBackupHost() ? other.map(OtherSite::backupHosts).orElse(1) : 0);
+		setup.add(Message.of("opening.name", shape.platform().distribution().title()));
+		setup.add(Message.of("opening.name", "PostgreSQL " + shape.platform().postgresql()));
+		return setup;
+	}
+
+	private static void count(List<Message> setup, String kind, int hosts) {
+		if (hosts > 0) {
+			setup.add(Message.of("opening.hosts." + kind, hosts));
+		}
+	}
+
+	public List<Message> sentences() {
+		return List.of(this.reason, this.gain, this.price);
+	}
+
+	/** The setup as one line of plain text. */
+	public String machines() {
+		return this.setup.stream().map(Message::english).collect(Collectors.joining(" · "));
+	}
+
+	@Override
+	public String toString() {
+		return this.reason + " " + this.gain + " " + this.price;
+	}
+
+}

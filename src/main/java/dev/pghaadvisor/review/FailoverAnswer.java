@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Forecast;
@@ -17,7 +18,9 @@ import dev.pghaadvisor.review.check.ConfigCheck;
 import dev.pghaadvisor.review.check.ConfigChecks;
 import dev.pghaadvisor.review.check.Impact;
 import dev.pghaadvisor.review.check.Quote;
+import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.Need;
+import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Topic;
 import dev.pghaadvisor.review.config.VrrpInstance;
@@ -115,7 +118,7 @@ record FailoverAnswer(Assessment cluster) {
 		return link.need()
 			.map((need) -> need.given(this.cluster.setup()))
 			.filter((need) -> link.isUnclear() || (link.state() == State.UNKNOWN && !link.lines().isEmpty()
-					&& (need == Need.LINE || need == Need.SETTING)))
+					&& Set.of(Need.LINE, Need.SCRIPT_TEST, Need.SETTING).contains(need)))
 			.map((need) -> answer(Reply.UNKNOWN, "missing", need.what())
 				.quoting(link.lines().stream().map(Quote::of).toList()));
 	}
@@ -159,7 +162,11 @@ record FailoverAnswer(Assessment cluster) {
 		return (wiring.assumed().isEmpty() ? yes : yes.provided("alike", String.join(", ", wiring.assumed())))
 			.providedIf(wiring.links().stream().anyMatch((link) -> link.lane() == Lane.LOCK && link.isFaulty()),
 					"spare-link")
-			.providedIf(setup.list().isEmpty(), "replica")
+			.providedIf(setup.list().isEmpty() || setup.shared().at("check_timeline").isOn(), "replica")
+			.providedIf(anyMember((file) -> file.at("watchdog/mode").word().startsWith("require"))
+					&& setup.companions().state("watchdog").size() < wiring.members().size(), "watchdog")
+			.providedIf(anyMember((file) -> setup.managed(file, "pre_promote").isSet()), "pre-promote")
+			.providedIf(!setup.streams() && anyMember(FailoverAnswer::restrictsLogin), "login")
 			.providedIf(Stream.of("replication-login-fails", "vrrp-peers-differ")
 				.flatMap((id) -> this.cluster.verdict(id).missing().stream())
 				.anyMatch(Set.of(Need.HIDDEN, Need.PASSWORDS)::contains), "hidden")
@@ -168,6 +175,17 @@ record FailoverAnswer(Assessment cluster) {
 			.providedIf(layout.proxied() && !layout.hasVip(), "proxy")
 			.providedIf(layout.proxied() && this.cluster.doubts(Topic.KEEPALIVED), "proxy-vip")
 			.providedIf(setup.inContainers(), "containers");
+	}
+
+	private boolean anyMember(Predicate<PatroniFile> test) {
+		return this.cluster.setup().filesOrNone().stream().anyMatch(test);
+	}
+
+	/** Certificates and libpq's other options can fail in ways that no file shows. */
+	private static boolean restrictsLogin(PatroniFile file) {
+		Entry login = file.login("replication");
+		return login.at("sslmode").word().startsWith("verify")
+				|| !Set.of("username", "password", "sslmode", "network").containsAll(login.map().keySet());
 	}
 
 	private static Answer answer(Reply reply, String reason, Object... arguments) {

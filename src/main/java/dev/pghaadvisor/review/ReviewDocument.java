@@ -11,6 +11,7 @@ import dev.pghaadvisor.review.check.ConfigCheck;
 import dev.pghaadvisor.review.check.Quote;
 import dev.pghaadvisor.review.check.Verdict;
 import dev.pghaadvisor.review.config.SetupReader;
+import dev.pghaadvisor.review.path.Link;
 import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -102,8 +103,14 @@ public record ReviewDocument(@Nullable String design, List<ReviewFinding> findin
 
 		static ReviewFinding of(ConfigCheck check, Verdict.Place place) {
 			return new ReviewFinding(check.id(), place.severity().id(), place.file(), place.line(), place.text(),
-					check.title().english(), place.why().then(check.consequence()).english(), check.fix().english(),
+					check.title().english(), consequence(check, place).english(), check.fix().english(),
 					place.corrected(), check.remedy().how().english(), check.source(), place.against());
+		}
+
+		/** A rejected line's own reason already says what the program does with it. */
+		private static Message consequence(ConfigCheck check, Verdict.Place place) {
+			return (check.id().equals(Link.REJECTED) && !place.why().equals(Message.NONE)) ? place.why()
+					: place.why().then(check.consequence());
 		}
 
 	}

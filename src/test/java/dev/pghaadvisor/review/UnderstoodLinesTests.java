@@ -11,6 +11,7 @@ import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.review.Answer.Reply;
 import dev.pghaadvisor.review.check.Verdict;
 import dev.pghaadvisor.review.config.Need;
+import dev.pghaadvisor.review.path.Link;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,9 @@ class UnderstoodLinesTests {
 					NO | line=8, text=. | PROXY | config.yml | bootstrap: | .~bootstrap:
 					NO | listen URL | PROXY | etcd | (LISTEN_PEER_URLS=http://)[^:]* | $1db.example.net
 					NO | five heartbeats | PROXY | etcd | \\z | ETCD_HEARTBEAT_INTERVAL=1000~ETCD_ELECTION_TIMEOUT=2000~
+					YES | usable watchdog device | PROXY | config.yml | \\z | watchdog: {mode: required}~
+					YES | pre_promote script | PROXY | config.yml | \\z | `  pre_promote: /bin/false~`
+					YES | other login options | PROXY | config.yml | username: replicator | username: replicator~      channel_binding: require
 					YES | resume | PROXY | etcd | \\z | ETCD_UNSUPPORTED_ARCH=arm64~
 					NO | shutdown-session | PROXY | haproxy | 8008 | 8008 on-marked-down shutdown-session
 					NO | weight 0 | PROXY | haproxy | (db[23] .*) | $1 weight 0
@@ -107,7 +111,7 @@ class UnderstoodLinesTests {
 		Answer answer = Reviews.failover(files);
 		assertThat(answer.isGood()).as(answer.toString()).isEqualTo(sound);
 		assertThat(answer.lines().stream().anyMatch((line) -> line.file().equals("check.sh"))).isNotEqualTo(sound);
-		assertThat(answer.toString()).doesNotContain("Blue-77");
+		assertThat(answer.toString()).doesNotContain("Blue-77", "typos");
 		assertThat(Reviews.read(files).verdicts()).noneMatch((one) -> one.missing().contains(Need.SCRIPT));
 	}
 
@@ -141,6 +145,25 @@ class UnderstoodLinesTests {
 			files.computeIfPresent(place.file(), (path, text) -> text.replace(place.text(), place.corrected()));
 		}
 		assertThat(Reviews.failover(files).reply()).isEqualTo(Reply.YES);
+	}
+
+	@Test
+	void aScriptThatIsNotUnderstoodGetsATest() {
+		Map<String, String> files = Tutorial.VIP_ON_LEADER.with("keepalived", "/usr/bin/curl[^\"]*", "/etc/check.sh");
+		files.put("check.sh", "#!/bin/sh\ncurl -fs http://127.0.0.1:8008/primary | head -1\n");
+		assertThat(Reviews.failover(files).toString()).contains("must exit with 0 only where");
+	}
+
+	@Test
+	void aSoundMemberIsNotBlamedForAnothersFile() {
+		Map<String, String> files = Tutorial.PROXY.files();
+		List.of("db1", "db2", "db3")
+			.forEach((host) -> files.put(host + "/etc/postgresql/postgresql.conf",
+					"work_mem = 4MB\nwal_level = replica\nshared_buffers = " + (host.equals("db2") ? "4G" : "4GB")
+							+ "\n"));
+		assertThat(Reviews.read(files).first().wiring().links()).filteredOn(Link::isFaulty)
+			.extracting(Link::to)
+			.containsOnly("db2");
 	}
 
 	@Test

@@ -12,7 +12,7 @@ public enum Need implements Named {
 	UNREAD, PATRONI, WHOLE_PATRONI, ALL_PATRONI, SHOW_CONFIG, BOTH_CONFIGS, LIST, ETCD, HAPROXY, KEEPALIVED,
 	PEER_KEEPALIVED, SCRIPT, PGBOUNCER, PATRONI_VERSION, ETCD_VERSION, ENVIRONMENT, PASSWORDS, ADDRESSES, HBA,
 	POSTGRESQL_CONF, WATCHDOG, AGENT, WRITE_PROXY, POOLER_HOST, ETCD_LIST, STATE, PGBACKREST, VIP_MANAGER, POOLER_TIER,
-	BACKUP, MOUNT, POOLER_RULES, SOURCE_CLUSTER, DCS_SERVERS, FEWER, LINE, HIDDEN, SETTING;
+	BACKUP, MOUNT, POOLER_RULES, SOURCE_CLUSTER, DCS_SERVERS, FEWER, LINE, SCRIPT_TEST, HIDDEN, SETTING;
 
 	/** What is lacking instead, if the file that this asks for was sent. */
 	public Need given(Setup setup) {
@@ -27,7 +27,7 @@ public enum Need implements Named {
 			case ETCD ->
 				(setup.etcd().size() < setup.etcdMembers()) ? this : unless(setup.etcd(), EtcdFile::isWhole, SETTING);
 			case SCRIPT -> (setup.vrrp().isEmpty() && !setup.scripts().isEmpty()) ? KEEPALIVED
-					: unless(setup.vrrp(), (instance) -> !instance.lacksScript(), LINE);
+					: unless(setup.vrrp(), (instance) -> !instance.lacksScript(), SCRIPT_TEST);
 			default -> this;
 		};
 	}

@@ -126,7 +126,8 @@ public record Link(Lane lane, Program program, String check, String from, String
 	 */
 	public boolean isUnclear() {
 		return this.state == State.UNKNOWN
-				&& this.need.filter(Set.of(Need.LINE, Need.HIDDEN, Need.POOLER_HOST)::contains).isPresent();
+				&& this.need.filter(Set.of(Need.LINE, Need.SCRIPT_TEST, Need.HIDDEN, Need.POOLER_HOST)::contains)
+					.isPresent();
 	}
 
 	public Message reason() {

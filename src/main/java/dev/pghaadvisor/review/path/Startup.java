@@ -71,7 +71,10 @@ final class Startup {
 					? Link.of(Lane.WRITE, Program.VIP, "vip-check-cannot-pass", "", Line.NONE).unknown(Need.SCRIPT)
 					: Link.NONE;
 		}
-		return Link.to(Lane.WRITE, Program.VIP, "", ScriptSyntax.flaw(tracked).stream());
+		return ScriptSyntax.flaw(tracked)
+			.map((flaw) -> Link.of(Lane.WRITE, Program.VIP, Link.REJECTED, "", flaw.line())
+				.unknown(flaw.line().isCut() ? Need.HIDDEN : Need.SCRIPT_TEST))
+			.orElse(Link.NONE);
 	}
 
 	/** Patroni and PostgreSQL on one member. */
@@ -93,6 +96,8 @@ final class Startup {
 		}
 		if (sent.contains(rules.line())) {
 			companions.hba()
+				.stream()
+				.filter((other) -> !isAnothers(file, other.rules().line(), sent.size()))
 				.forEach((other) -> rules(other.rules()).forEach((flaw) -> flaws.add(certainIf(false, flaw))));
 		}
 		Stream.of(member.own().at("postgresql"), this.setup.shared().at("postgresql"), first)
@@ -102,6 +107,9 @@ final class Startup {
 			.filter((conf) -> !conf.hint().matches(".*[.](toml|py|ini)"))
 			.toList();
 		for (IniFile conf : confs) {
+			if (isAnothers(file, conf.root().line(), confs.size())) {
+				continue;
+			}
 			boolean own = isFor(file, conf.root().line(), confs.size());
 			// PostgreSQL doesn't check a value that Patroni overrides.
 			parameters(conf.root(), false)
@@ -138,6 +146,11 @@ final class Startup {
 		int own = line.closeness(member.root().line());
 		return (files == 1 && !line.isFromFile()) || (ranks.keySet().stream().allMatch((rank) -> rank <= own)
 				&& (files == 1 || ranks.getOrDefault(own, 0L) == 1));
+	}
+
+	private boolean isAnothers(PatroniFile member, Line line, int files) {
+		return !isFor(member, line, files)
+				&& this.setup.patroni().stream().anyMatch((other) -> isFor(other, line, files));
 	}
 
 	private static Flaw certainIf(boolean certain, Flaw flaw) {

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import dev.pghaadvisor.advice.layout.Standing;
@@ -68,10 +69,16 @@ class SearchPropertiesTests {
 		return !stops && unmet.containsAll(others) && others.size() < unmet.size();
 	}
 
-	/** A less durable cluster that only saves seconds is offered, and never chosen. */
+	/**
+	 * A less durable cluster is never chosen for seconds of outage, nor two servers for
+	 * their data loss.
+	 */
 	private static List<String> withoutSeconds(List<String> questions, Trial chosen, Trial other) {
 		boolean offered = other.isLessDurableThan(chosen) && !chosen.assessment().outage().unbounded();
-		return questions.stream().filter((question) -> !(offered && question.equals("rto"))).toList();
+		boolean unboundedLoss = other.nodes().single() && !chosen.nodes().single() && !chosen.meets("rpo");
+		return questions.stream()
+			.filter((question) -> !(offered && question.equals("rto") || unboundedLoss && question.equals("rpo")))
+			.toList();
 	}
 
 	/** Strict mode on two hosts also misses the outage, for the same reason. */
@@ -128,6 +135,16 @@ class SearchPropertiesTests {
 		cases().limit(CASES / 3)
 			.forEach((asked) -> steps(asked, need,
 					(lax, strict) -> isStrongerSomewhere(lax, strict) && !isStrongerSomewhere(strict, lax)));
+		assertThat(this.wrong).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "rpo, criticality=lab&workload=large&replication=quorum&sites=distant&hosts=two-and-witness",
+			"availability, rto=hour&replication=strict&reporting=replica&routing=advanced&network=routed&hosts=five",
+			"host-failures, rto=45s&replication=strict&read-scaling=now&failover-errors=not-tolerated&layers=separate&sites=distant&hosts=five" })
+	void norDoesItWhereNoClusterMeetsEverything(String need, String query) {
+		steps(Recommendations.answers("derive=all&" + query), need,
+				(lax, strict) -> isStrongerSomewhere(lax, strict) && !isStrongerSomewhere(strict, lax));
 		assertThat(this.wrong).isEmpty();
 	}
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 import dev.pghaadvisor.forecast.Requirement.Status;
 import dev.pghaadvisor.rules.Effect;
@@ -27,22 +28,27 @@ public final class Standing {
 	/**
 	 * Returns whether the search takes a later candidate instead of its best so far. A
 	 * less durable cluster never wins by seconds of outage, which only a remedy offers.
+	 * Two servers never win by data loss, because only a cluster's loss has a bound.
 	 */
 	public static boolean isPreferred(Trial later, Trial best) {
 		boolean seconds = later.isLessDurableThan(best) && !best.assessment().outage().unbounded();
-		return Arrays.compare(counts(later, seconds), counts(best, seconds)) < 0;
+		boolean servers = later.nodes().single() && !best.nodes().single() && !best.meets("rpo");
+		Predicate<String> ignored = (question) -> seconds && question.equals("rto")
+				|| servers && question.equals("rpo");
+		return Arrays.compare(counts(later, ignored), counts(best, ignored)) < 0;
 	}
 
-	private static int[] counts(Trial trial, boolean withoutOutage) {
+	private static int[] counts(Trial trial, Predicate<String> ignored) {
 		List<String> missed = new ArrayList<>(trial.missed());
-		if (!trial.nodes().single() && missed.containsAll(List.of("hosts", "rto", "host-failures"))) {
+		boolean stops = trial.assessment().outage().unbounded();
+		if (stops && !trial.nodes().single() && missed.containsAll(List.of("hosts", "rto", "host-failures"))) {
 			// Too few hosts for strict mode is one fault. Counted three times, it would
 			// lose against two asynchronous servers.
 			missed.remove("host-failures");
 		}
-		missed.removeIf((question) -> withoutOutage && question.equals("rto"));
-		return new int[] { missed.size(), trial.nodes().single() ? 1 : 0,
-				trial.unmet().size() - trial.missed().size() };
+		missed.removeIf(ignored);
+		return new int[] { missed.size(), trial.nodes().single() ? 1 : 0, trial.unmet().size() - trial.missed().size(),
+				stops ? 1 : 0 };
 	}
 
 	/** A remedy must lower these counts, so remedies can't lead in a circle. */

@@ -37,7 +37,7 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 	 * things worse.
 	 */
 	Optional<List<Message>> ofFix(Finding warning) {
-		Map<String, String> layout = plan().advice().given().isPresent() ? Built.of(plan().shape()).toMap() : Map.of();
+		Map<String, String> layout = hasOwnLayout() ? Built.of(plan().shape()).toMap() : Map.of();
 		return this.trials.of(warning.effect().fix(), layout)
 			.filter((trial) -> !onlyRaisesTheLimit(warning.effect().fix(), trial))
 			.map(this::outcome)
@@ -45,6 +45,12 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 			.filter((then) -> improves(then) && this.current.unmet().containsAll(then.trial().missed())
 					|| isWayOut(then))
 			.map(this::givenUp);
+	}
+
+	/** A pair on an existing etcd follows from the answers, so a link doesn't keep it. */
+	boolean hasOwnLayout() {
+		return plan().advice().given().isPresent()
+				&& !(plan().shape().hasExistingEtcd() && plan().inventory().isExample() && !this.now.hasLayoutNotice());
 	}
 
 	/** Negative if the trial's verdicts are better than this cluster's. */
@@ -92,6 +98,14 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 				.filter((role) -> nodes.has(role) && nodes.roles().get(0).contains(role))
 				.map((role) -> Message.of("why-hosts." + role.id()))
 				.reduce(Message.NONE, Message::then), change, of(trial)));
+	}
+
+	/** The user asks for the design, so losing HAProxy isn't a cost. */
+	Optional<List<Message>> switchTo(Design design) {
+		return this.trials.of(Map.of(), Map.of(Built.DESIGN, design.id()))
+			.filter((trial) -> trial.nodes().design() == design && compare(trial) <= 0
+					&& this.current.unmet().containsAll(trial.unmet()))
+			.map((trial) -> of(trial).stream().filter((cost) -> !cost.key().equals("trade.haproxy")).toList());
 	}
 
 	List<Message> of(Trial trial) {

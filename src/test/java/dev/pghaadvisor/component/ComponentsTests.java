@@ -53,6 +53,7 @@ class ComponentsTests {
 			assertThat(names(TEMPLATES.resolve(component.id()))).as(component.id())
 				.allMatch((name) -> SNIPPETS.contains(name) || source.contains("\"" + name + "\"")
 						|| templates.indexOf("@template." + component.id() + "." + name + "(") >= 0
+						|| templates.indexOf("(\"" + component.id() + "/" + name + "\")") >= 0
 						|| component.id().equals("standby") && paired.contains("\"" + name + "\""));
 		}
 	}

@@ -48,5 +48,5 @@
   };
 
   addButtons();
-  document.addEventListener('htmx:load', addButtons);
+  document.addEventListener('updated', addButtons);
 })();

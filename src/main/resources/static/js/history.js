@@ -31,14 +31,6 @@
   }
 
   const seen = document.querySelector('#seen');
-  if (seen) {
-    try {
-      // The start page resets the hosts to the examples.
-      sessionStorage.removeItem('hosts');
-    } catch {
-      // Storage is disabled, so there is nothing to reset.
-    }
-  }
   if (seen && others.length > 0) {
     for (const report of others) {
       const link = document.createElement('a');

@@ -1,11 +1,8 @@
-// This optional script updates the rows and the preview without a page load. It also
-// remembers the hosts in this tab while the user changes answers. The start page clears them.
+// This optional script updates the rows and the preview without a page load.
 (() => {
-  const KEY = 'hosts';
   const ROW = /^(hosts|standby)(\[|Suggested|Later)/;
   const form = document.querySelector('form.inventory');
   const data = () => new URLSearchParams(new FormData(form));
-  const texts = () => [...form.querySelectorAll('input[type=text], textarea')];
   const post = async (path, body) => {
     const answer = await fetch(path, { method: 'POST', body, headers: { Accept: 'text/html' } });
     if (!answer.ok) {
@@ -51,6 +48,7 @@
           draw();
         }
       }
+      form.dispatchEvent(new Event('updated', { bubbles: true }));
       const focused = document.getElementById(id);
       focused?.focus({ preventScroll: true });
       if (typeof selectionStart === 'number') {
@@ -79,6 +77,9 @@
     if (button?.name === 'files') {
       document.querySelectorAll('[role=alert], .field .error').forEach((error) => error.remove());
       form.querySelectorAll('[aria-invalid]').forEach((field) => field.removeAttribute('aria-invalid'));
+      const commands = document.getElementById(`install-${button.value}`);
+      commands.open = true;
+      commands.scrollIntoView({ block: 'nearest' });
     }
     if (offline || !['showHosts', 'editHosts'].includes(button?.name)) {
       return;
@@ -96,60 +97,11 @@
       form.requestSubmit(button);
     });
   });
-
-  // Every value is the user's own, because suggestions are placeholders.
-  const examples = form.hasAttribute('data-examples');
-  const layout = (entries) => [...entries].filter(([name]) => /roles$|Later$/.test(name)).join();
-  const own = () => texts().filter((field) => field.value);
-
-  const entered = document.querySelector('#entered');
-  let cleared = false;
-  entered?.querySelector('button').addEventListener('click', () => {
-    cleared = true;
-    form.reset();
-    history.replaceState(null, '');
-    location.reload();
+  form.addEventListener('keydown', ({ key, target }) => {
+    const sharing = target.closest('#sharing');
+    if (key === 'Escape' && sharing) {
+      sharing.open = false;
+      sharing.firstElementChild.focus();
+    }
   });
-
-  try {
-    const kept = new URLSearchParams((examples && sessionStorage.getItem(KEY)) || '');
-    for (const field of texts()) {
-      field.value = kept.get(field.name) ?? field.value;
-      if (field.value !== field.defaultValue) {
-        field.closest('details')?.setAttribute('open', '');
-        entered?.removeAttribute('hidden');
-        draw();
-      }
-    }
-    // Remembered hosts stay as private as the user made them.
-    if (kept.get('addresses') === 'example') {
-      form.elements.addresses.value = 'example';
-      form.querySelector('#sharing').open = true;
-    }
-    // A selection is an answer, so it only returns on the page where it was made.
-    const selections = new URLSearchParams((examples && history.state?.selections) || '');
-    form.querySelectorAll('select').forEach((select) => { select.value = selections.get(select.name) ?? select.value; });
-    if (selections.size > 0) {
-      refresh();
-    }
-    form.addEventListener('change', ({ target }) => {
-      if (target.matches('select')) {
-        selections.set(target.name, target.value);
-        history.replaceState({ selections: selections.toString() }, '');
-      }
-    });
-    if (kept.has('hostsSuggested') && layout(kept) !== layout(data())) {
-      update((body) => {
-        [...body.keys()].filter((name) => ROW.test(name)).forEach((name) => body.delete(name));
-        kept.forEach((value, name) => (ROW.test(name) ? body.append(name, value) : body.set(name, value)));
-      }).catch(() => {});
-    }
-    addEventListener('pagehide', () => {
-      const names = cleared ? [] : ['addresses', ...own().map((field) => field.name)];
-      const rows = names.some((name) => ROW.test(name));
-      sessionStorage.setItem(KEY, new URLSearchParams([...data()].filter(([name]) => names.includes(name) || (rows && ROW.test(name)))));
-    });
-  } catch {
-    // If storage is disabled, the page shows the examples again.
-  }
 })();

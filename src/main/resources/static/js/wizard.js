@@ -1,8 +1,6 @@
-// This optional script handles two cases that htmx has no attribute for. The script
-// reports failed requests and stops an older request from overwriting a newer page.
+// This optional script reports failed updates, keeps dependent inputs in step, and marks
+// the topic that the user is reading.
 (() => {
-  let restoring;
-
   const say = (trouble) => {
     if (trouble === null && document.activeElement?.id === 'retry') {
       document.querySelector('#sofar').focus();
@@ -37,36 +35,11 @@
     }
   });
 
-  // Keep the links in sync with the current answers.
-  const carry = () => {
-    const answers = new URLSearchParams(new FormData(document.querySelector('#questions')));
-    // Host names and addresses never go into a link.
-    for (const field of document.querySelectorAll('#questions :is([data-private], [name=_csrf])')) {
-      answers.delete(field.name);
-    }
-    for (const link of document.querySelectorAll('header nav a:not([hreflang], [data-plain]), footer a')) {
-      link.search = answers;
-    }
+  const topics = [...document.querySelectorAll('.topics a')];
+  const markTopic = () => {
+    const begun = topics.filter((link) => document.querySelector(link.hash).getBoundingClientRect().top < innerHeight / 3);
+    topics.forEach((link) => { link.ariaCurrent = link === (begun.at(-1) ?? topics[0]) ? 'true' : null; });
   };
-  // Update the links immediately, because the user might leave before the server
-  // responds.
-  document.addEventListener('change', carry);
-  on('pushedIntoHistory', () => {
-    for (const link of document.querySelectorAll('a[hreflang]')) {
-      link.search = new URLSearchParams({ back: location.pathname + location.search });
-    }
-  });
-
-  // On Back or Forward, discard pending requests so that the latest navigation wins.
-  on('historyCacheMiss', (event) => {
-    restoring?.abort();
-    restoring = event.detail.xhr;
-    restoring.onerror = () => location.reload();
-    htmx.trigger('#questions', 'htmx:abort');
-  });
-  on('historyRestore', () => { restoring = undefined; });
-  // A recent answer might still be queued, but it belongs to the page that the user is
-  // leaving.
-  on('beforeRequest', (event) => restoring && event.preventDefault());
-  on('historyCacheMissLoadError', () => location.reload());
+  addEventListener('scroll', markTopic, { passive: true });
+  markTopic();
 })();

@@ -64,7 +64,7 @@ final class Harmless {
 		for (String name : response.getHeaderNames()) {
 			assertThat(response.getHeaders(name)).as(name)
 				.allMatch((value) -> HEADER.matcher(value).matches())
-				.allMatch((value) -> name.equals(HttpHeaders.LOCATION) || name.equals("HX-Push-Url")
+				.allMatch((value) -> name.equals(HttpHeaders.LOCATION) || name.equals("HX-Replace-Url")
 						|| !value.contains(Hostile.MARK));
 		}
 		String location = response.getHeader(HttpHeaders.LOCATION);

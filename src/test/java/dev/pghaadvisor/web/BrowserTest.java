@@ -73,13 +73,18 @@ public abstract class BrowserTest {
 		PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
 		PLAYWRIGHT.set(Playwright
 			.create(new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1"))));
+		BROWSER.set(launch(List.of()));
+	}
+
+	private static Browser launch(List<String> withoutArguments) {
 		Map<String, String> environment = new HashMap<>(System.getenv());
 		Requirement.CHROMIUM.addTo(environment);
-		BROWSER.set(PLAYWRIGHT.get()
+		return PLAYWRIGHT.get()
 			.chromium()
 			.launch(new BrowserType.LaunchOptions().setExecutablePath(Browsers.program())
 				.setEnv(environment)
-				.setArgs(List.of("--disable-background-networking", "--disable-component-update", "--disable-sync"))));
+				.setIgnoreDefaultArgs(withoutArguments)
+				.setArgs(List.of("--disable-background-networking", "--disable-component-update", "--disable-sync")));
 	}
 
 	@AfterAll
@@ -115,8 +120,21 @@ public abstract class BrowserTest {
 	}
 
 	protected Page open(Browser.NewContextOptions options) {
-		BrowserContext context = BROWSER.get().newContext(options);
+		return open(BROWSER.get(), options);
+	}
+
+	/** Playwright turns the back/forward cache off, but people's browsers have it. */
+	protected Page openWithPageCache(Browser.NewContextOptions options) {
+		return open(launch(List.of("--disable-back-forward-cache")), options);
+	}
+
+	private Page open(Browser browser, Browser.NewContextOptions options) {
+		BrowserContext context = browser.newContext(options);
 		this.contexts.add(context);
+		return newTab(context);
+	}
+
+	protected Page newTab(BrowserContext context) {
 		Page page = context.newPage();
 		page.setDefaultTimeout(PATIENCE_MILLIS);
 		page.onConsoleMessage((message) -> {

@@ -80,6 +80,22 @@ class DraftIT extends BrowserTest {
 			.doesNotContain("10.8.0.");
 	}
 
+	@Test
+	void theTickedRolesAreBuiltAfterALimitOnHosts() throws IOException {
+		Page page = open(desktop());
+		page.navigate("/advice?derive=all");
+		typeHosts(page, "10.8.0.");
+		answer(page, "hosts-two");
+		enterHosts(page);
+		Map<String, String> zip = download(page, "#zip-full");
+		Map.of("postgresql", "patroni/config.yml", "haproxy", "haproxy/haproxy.cfg").forEach((role, file) -> {
+			for (int host = 0; host < 3; host++) {
+				assertThat(zip.containsKey("hosts/vm" + (host + 1) + "/etc/" + file)).as(role + host)
+					.isEqualTo(page.isChecked("#hosts-" + host + "-roles-" + role));
+			}
+		});
+	}
+
 	private static void answer(Page page, String option) {
 		page.getByText("1. Questions").click();
 		// No change event, because leaving the page would abort its live update.

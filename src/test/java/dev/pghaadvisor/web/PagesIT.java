@@ -48,7 +48,7 @@ class PagesIT extends BrowserTest {
 		pages.put("questions", at("/advisor?storage=not-sure").andThen(PagesIT::openDetails));
 		pages.put("questions-changed", at("/advisor").andThen((page) -> {
 			page.check("#rpo-zero");
-			page.locator(".excerpt ins").first().waitFor();
+			page.locator("#changed .asked").waitFor();
 		}));
 		pages.put("replaced", at("/advisor?workload=huge&colour=blue"));
 		pages.put("advice-default", at("/advice").andThen(PagesIT::openDetails));
@@ -56,23 +56,23 @@ class PagesIT extends BrowserTest {
 		pages.put("advice-simple", at(SIMPLE));
 		pages.put("advice-cloud", at("/advice?network=aws&pooler=transaction&backups=s3&monitoring=prometheus")
 			.andThen(PagesIT::enterHosts));
+		pages.put("sharing", at("/advice/hosts?derive=all").andThen((page) -> unfold(page, "#sharing")));
+		pages.put("demo", at("/advice/demo?pooler=session"));
 		pages.put("advice-assumed", at("/advice?assume-mistake-minutes=240&availability=99.99"));
 		pages.put("advice-assumed-wrong", at("/advice?assume-crash=often&assume-disk-full-minutes=-1"));
 		pages.put("advice-blocked", at(BLOCKED));
 		pages.put("form-errors", at("/advice").andThen((page) -> {
 			enterHosts(page);
-			page.click("#optional > summary");
 			page.locator("#vip").fill("10.0.0.1");
 			page.getByLabel("Cluster name").fill("x".repeat(300));
 			page.locator("#hosts-0-name").fill("pg1\n bind *:1");
 			submit(page);
 		}));
-		// Visiting the home page clears the input left by the previous case.
-		pages.put("report", at("/").andThen(at("/advice")).andThen(PagesIT::submit).andThen(PagesIT::openDetails));
+		pages.put("report", at("/advice").andThen(PagesIT::submit).andThen(PagesIT::openDetails));
 		pages.put("details", NOTHING.andThen((page) -> page.click("#details a")).andThen(PagesIT::openDetails));
 		pages.put("manual", at("/manual/simple-or-full.md"));
 		pages.put("not-found", at("/nowhere"));
-		pages.put("gone", at("/").andThen(at(SIMPLE)).andThen(PagesIT::submit).andThen((page) -> {
+		pages.put("gone", at(SIMPLE).andThen(PagesIT::submit).andThen((page) -> {
 			page.getByText("Delete this report").click();
 			page.locator("button.danger").click();
 			page.waitForLoadState();
@@ -92,7 +92,7 @@ class PagesIT extends BrowserTest {
 		pages.put("readme", at("/advice/files/README.md"));
 		pages.put("troubleshooting", at("/advice/files/TROUBLESHOOTING.md"));
 		pages.put("own-files", at("/advice/hosts").andThen((page) -> {
-			page.fill("#sshUser", "alice");
+			page.fill("#cluster", "orders");
 			page.click("#browse");
 			page.locator(".source").waitFor();
 		}));

@@ -85,16 +85,31 @@ class ReadingIT extends BrowserTest {
 	}
 
 	@Test
-	void anAnswerShowsItsChangedLinesAndTheFileCanBeCopied() {
+	void theTopicsStayInViewAndEveryOptionIsExplained() {
+		for (Page page : List.of(open(desktop()), open(phone()))) {
+			page.navigate("/advisor");
+			assertThat(page.locator("#criticality-lab-means")).isVisible();
+			assertThat(page.locator(".topics [aria-current]")).hasText("Workload");
+			page.locator("#team-not-sure").scrollIntoViewIfNeeded();
+			assertThat(page.locator(".topics")).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
+			assertThat(page.locator(".topics [aria-current]")).hasText("Your environment");
+		}
+	}
+
+	@Test
+	void theDownloadsStayInViewAndShowTheirCommands() {
 		Page page = withClipboard();
-		page.navigate("/advisor?replication=quorum&derive=all");
-		Locator file = page.locator(".excerpt[open]");
-		assertThat(file.innerText()).contains("config.yml", "scope:");
-		page.locator("#rpo-zero").check();
-		file.locator("ins").first().waitFor();
-		assertThat(file.locator("ins").allInnerTexts())
-			.anyMatch((line) -> line.contains("synchronous_mode_strict: true"));
-		assertThat(copy(file)).contains(file.locator("ins").allTextContents()).contains("# ");
+		page.navigate("/advice/hosts?platform=debian-12&derive=all");
+		page.locator("#optional").scrollIntoViewIfNeeded();
+		for (String id : List.of("#download", "#zip-full", "#zip-configs", "#sharing")) {
+			assertThat(page.locator(id)).isInViewport();
+		}
+		assertThat(page.locator("#download")).containsText("For Debian 12 and PostgreSQL 15");
+		page.waitForDownload(() -> page.click("#zip-configs"));
+		assertThat(page.locator("#install-configs")).isInViewport();
+		assertThat(copy(page.locator("#install-configs .command").last())).isEqualTo("sh install.sh finish");
+		page.click("#change-platform");
+		assertThat(page.locator("#platform-debian-12")).isInViewport();
 	}
 
 	@Test

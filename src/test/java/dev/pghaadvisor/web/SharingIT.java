@@ -3,7 +3,6 @@ package dev.pghaadvisor.web;
 import java.util.List;
 
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 
@@ -36,21 +35,11 @@ class SharingIT extends BrowserTest {
 		Page page = withOwnHosts();
 		page.locator("#sharing > summary").click();
 		page.locator("#addresses-examples").check();
-		page.navigate("/advice?derive=all");
-		create(page);
+		page.goBack();
+		page.locator("#share-means").getByText("example addresses").waitFor();
+		page.locator("form#hosts [name=sshUser]").getAttribute("value");
+		page.locator("#share").click();
 		assertThat(answers(page) + page.content()).doesNotContain(PRIVATE);
-	}
-
-	@Test
-	void rememberedHostsCanBeCleared() {
-		Page page = withOwnHosts();
-		page.setViewportSize(360, 740);
-		page.navigate("/advice/hosts?derive=all");
-		PlaywrightAssertions.assertThat(page.locator("#entered")).isVisible();
-		picture(page, "remembered-hosts-phone");
-		page.getByText("Clear the form").click();
-		PlaywrightAssertions.assertThat(page.locator("#entered")).isHidden();
-		assertThat(page.locator("#hosts-0-address").inputValue()).isEmpty();
 	}
 
 	private Page withOwnHosts() {
@@ -63,6 +52,7 @@ class SharingIT extends BrowserTest {
 		}
 		page.locator("#vip").fill("10.8.0.10");
 		page.locator("#backupHostAddress").fill("10.8.0.41");
+		unfold(page, "#optional");
 		page.locator("#sshUser").fill("alice");
 		return page;
 	}

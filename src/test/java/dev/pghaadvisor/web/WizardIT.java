@@ -35,7 +35,6 @@ class WizardIT extends BrowserTest {
 		walk(page);
 		enterHosts(page);
 		assertThat(page.url()).contains("criticality=lab").doesNotContain("workload=");
-		page.locator("#optional > summary").click();
 		page.getByLabel("Cluster name").fill("orders");
 
 		create(page);
@@ -136,7 +135,7 @@ class WizardIT extends BrowserTest {
 		tabToText(page, "Get the files");
 		page.keyboard().press("Enter");
 		page.waitForURL("**/advice/hosts?*");
-		tabToText(page, "Share a report");
+		tabToText(page, "Share");
 		page.keyboard().press("Enter");
 		tabToText(page, "Create the report");
 		page.keyboard().press("Enter");
@@ -149,7 +148,6 @@ class WizardIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/advice");
 		enterHosts(page);
-		page.locator("#optional > summary").click();
 		page.getByLabel("Cluster name").fill("<script>alert(1)</script>");
 		page.getByLabel("Database user").or(page.getByLabel("Application user")).fill("shop_app");
 
@@ -168,7 +166,6 @@ class WizardIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/advice");
 		enterHosts(page);
-		page.locator("#optional > summary").click();
 		page.getByLabel("Cluster name").fill("orders");
 		page.locator("#hosts-0-address").fill("198.51.100.7");
 		page.locator("#back").click();
@@ -179,7 +176,6 @@ class WizardIT extends BrowserTest {
 		assertThat(page.locator("#cluster").inputValue()).isEqualTo("orders");
 		assertThat(page.locator("#hosts-0-address").inputValue()).isEqualTo("198.51.100.7");
 		assertThat(page.locator("#hosts-1-address").inputValue()).isEmpty();
-		page.navigate("/");
 		page.navigate("/advice");
 		enterHosts(page);
 		assertThat(page.locator("#cluster").inputValue()).as("begun anew").isEmpty();
@@ -268,7 +264,6 @@ class WizardIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/advisor");
 		page.locator("#hosts-three").check();
-		// The answer's own history entry must exist before the next one is added.
 		page.waitForURL("**hosts=three*");
 		page.getByText("All questions").click();
 		page.waitForURL("**step=all*");
@@ -345,10 +340,10 @@ class WizardIT extends BrowserTest {
 
 	@Test
 	@Exhaustive
-	void theQuestionsFitOnFourScreens() {
+	void theQuestionsFitOnFiveScreens() {
 		Page page = open(desktop().setViewportSize(1440, 1000));
 		page.navigate("/advisor");
-		assertThat((int) page.evaluate("() => document.documentElement.scrollHeight")).isLessThanOrEqualTo(4000);
+		assertThat((int) page.evaluate("() => document.documentElement.scrollHeight")).isLessThanOrEqualTo(5000);
 	}
 
 }

@@ -104,10 +104,10 @@ public final class InventoryFields {
 	public static final InventoryField<List<DatabaseRole>> DATABASE_ROLES = ofCluster(DatabaseRolesReader.FIELD,
 			DatabaseRolesReader.TYPE, List.of())
 		.in(Group.CLUSTER, "More database roles",
-				(inventory, settings) -> Messages.text("field.roles.more")
-						+ " One role per line: name, databases, then optional subnets. Roles are read-only unless you "
-						+ "add =write. Add =owner to create the database. Examples: analyst " + inventory.database()
-						+ " 192.0.2.0/25 or billing billing=owner")
+				(inventory, settings) -> "One role per line: name, databases, then optional subnets. "
+						+ Messages.text("field.roles.example", inventory.database().toString())
+						+ " Roles are read-only unless you add =write. Add =owner to create the database. "
+						+ Messages.text("field.roles.more"))
 		.described("Additional database roles, one per line: name, databases, then optional subnets. Add =write "
 				+ "or =owner to a database to grant more than read access. A database is created if a role owns"
 				+ " it. The word postgres lets a role connect to that database, and createdb=yes lets it create databases. The application user can have a line with these two words.",

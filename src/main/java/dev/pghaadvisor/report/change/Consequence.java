@@ -26,17 +26,14 @@ import org.jspecify.annotations.Nullable;
  * @param effect the outcome, worded to continue {@code asked} as one sentence
  * @param parts the main changes, in a few words each
  * @param details the reasons, warnings and settings that changed, one per line
- * @param files host files that differ
  */
-public record Consequence(String asked, String effect, List<String> parts, List<String> details,
-		List<FileChange> files) {
+public record Consequence(String asked, String effect, List<String> parts, List<String> details) {
 
 	private static final int MAX_SETTINGS_PER_SENTENCE = 2;
 
 	public Consequence {
 		parts = List.copyOf(parts);
 		details = List.copyOf(details);
-		files = List.copyOf(files);
 	}
 
 	/**
@@ -47,12 +44,11 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 	private static Consequence of(Evaluation then, Evaluation now) {
 		List<String> parts = new ArrayList<>();
 		List<String> details = new ArrayList<>();
-		List<FileChange> files = FileChange.between(then.plan(), now.plan());
 		String effect = (now.plan() == null) ? blocked(then, now, details)
 				: (then.plan() == null)
 						? "made the " + design(now) + " design possible, with " + hosts(now.summary()) + "."
-						: planned(then, now, files, parts, details);
-		return new Consequence(asked(then.advice().answers(), now.advice().answers()), effect, parts, details, files);
+						: planned(then, now, parts, details);
+		return new Consequence(asked(then.advice().answers(), now.advice().answers()), effect, parts, details);
 	}
 
 	private static String design(Evaluation evaluation) {
@@ -63,8 +59,8 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 	private static String asked(Answers then, Answers now) {
 		List<String> asked = new ArrayList<>();
 		for (Answer answer : now.all()) {
-			String before = label(then.answer(answer.question().id()));
-			String after = label(answer);
+			String before = label(then, answer.question().id());
+			String after = label(now, answer.question().id());
 			Prompt prompt = now.questionnaire().prompt(answer.question().id());
 			if (!before.equals(after) && !(prompt.follows(then) && prompt.follows(now))) {
 				asked.add("%s “%s” instead of “%s”".formatted(answer.question().text(), after, before));
@@ -73,7 +69,10 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		return (asked.size() > 2) ? asked.size() + " changed answers" : String.join(" and ", asked);
 	}
 
-	private static String label(Answer answer) {
+	/** Quotes what the user chose, even if the advisor built on another option. */
+	private static String label(Answers answers, String question) {
+		Answer own = answers.unadjusted(question);
+		Answer answer = (own.source() == AnswerSource.GIVEN) ? own : answers.answer(question);
 		return (answer.source() == AnswerSource.ASSUMED) ? "Not sure" : answer.option().label();
 	}
 
@@ -90,8 +89,7 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 		return "changed the blockers, but there is still no suitable design.";
 	}
 
-	private static String planned(Evaluation then, Evaluation now, List<FileChange> files, List<String> parts,
-			List<String> details) {
+	private static String planned(Evaluation then, Evaluation now, List<String> parts, List<String> details) {
 		Outline before = Outline.of(then);
 		Outline after = Outline.of(now);
 		shape(then.summary(), now.summary(), parts);
@@ -105,7 +103,8 @@ public record Consequence(String asked, String effect, List<String> parts, List<
 				details);
 		String outcome = (then.advice().design() != now.advice().design())
 				? "led to the %s design instead of the %s one".formatted(design(now), design(then))
-				: (parts.isEmpty() && files.isEmpty()) ? "changed nothing" : "kept the " + design(now) + " design";
+				: (parts.isEmpty() && then.advice().settings().asMap().equals(now.advice().settings().asMap()))
+						? "changed nothing" : "kept the " + design(now) + " design";
 		return outcome + ".";
 	}
 

@@ -5,13 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 import com.github.difflib.DiffUtils;
-import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.shape.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,18 +70,6 @@ public record FileChange(String path, String name, Presence presence, int lines,
 			}
 		});
 		return List.copyOf(changes.values());
-	}
-
-	/** Lists Patroni's config on the first database host as new. */
-	public static List<FileChange> patroni(@Nullable ClusterPlan plan) {
-		if (plan == null) {
-			return List.of();
-		}
-		return between(Map.of(),
-				Components.forHost(plan, plan.with(Role.POSTGRESQL).get(0))
-					.stream()
-					.filter((file) -> file.path().contains("/etc/patroni/") && file.path().endsWith(".yml"))
-					.collect(Collectors.toMap(BundleFile::path, BundleFile::text)));
 	}
 
 	private static Map<String, String> onHosts(@Nullable ClusterPlan plan) {

@@ -32,7 +32,7 @@ import org.springframework.util.StringUtils;
  */
 public record HostSheet(MultiValueMap<String, String> typed, SiteRows first, SiteRows second) {
 
-	/** Sent by the page's form, where an empty field takes its placeholder. */
+	/** Sent by the page's form, where an empty field takes its default. */
 	public static final String ROWS = "hostRows";
 
 	/** The buttons that add and remove a row. */

@@ -12,6 +12,7 @@ import dev.pghaadvisor.report.Report;
 import dev.pghaadvisor.report.ReportLinks;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.review.FactsCode;
+import dev.pghaadvisor.review.Fit;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.GivenAnswers;
 
@@ -42,11 +43,14 @@ class AdvicePage {
 	/**
 	 * @param part selects what the page shows of the recommendation
 	 */
-	void fill(Draft draft, UnaryOperator<Recommendation> part, Model model) {
+	void fill(Resume resume, UnaryOperator<Recommendation> part, Model model) {
+		Draft draft = resume.draft();
 		GivenAnswers given = draft.given();
 		Recommendation recommendation = draft.recommendation();
 		Report view = this.writer.sections(part.apply(recommendation));
 		model.addAttribute("draft", draft);
+		model.addAttribute("resume", resume);
+		model.addAttribute("fit", Fit.of(draft.assumptions().carried().get(FactsCode.PARAMETER), recommendation));
 		model.addAttribute("view", view);
 		// Evaluated on demand, because the wizard doesn't show the suggested changes.
 		Predicate<HaproxyAnswer.Flip> costly = (

@@ -48,7 +48,7 @@ class DemoController {
 			return "redirect:" + GivenAnswers.link("/advice", draft.parameters());
 		}
 		WizardController.remember(response);
-		this.page.fill(draft, Recommendation::withoutAlternatives, model);
+		this.page.fill(Resume.at(ROUTE, draft), Recommendation::withoutAlternatives, model);
 		model.addAttribute("demo", new Demo(plan));
 		return "demo";
 	}

@@ -70,7 +70,7 @@ final class FormReader {
 		return field(name, field, value, value.isBlank() ? example + fallback : example);
 	}
 
-	FormField field(String name, InventoryField<?> field, String value, String placeholder) {
+	FormField field(String name, InventoryField<?> field, String value, String sample) {
 		boolean required = REQUIRED.containsKey(name) || field == InventoryFields.HOST_ADDRESS;
 		boolean missing = required && value.isBlank();
 		String error = take(name).stream()
@@ -81,7 +81,7 @@ final class FormReader {
 			.collect(Collectors.joining("\n"));
 		return new FormField(name, id(name), field.label(),
 				field.hint(this.plan.inventory(), this.plan.advice().settings()), Printable.seen(value), error,
-				field.isInLines(), placeholder, required);
+				field.isInLines(), sample, required);
 	}
 
 	FormField field(String name, String label, String hint) {

@@ -40,8 +40,8 @@ record HostFields(String name, Message legend, String site, List<FormField> main
 	private static HostFields of(SiteRows site, int index, ClusterPlan plan, FormReader reader) {
 		HostRow row = site.rows().get(index);
 		String prefix = site.name(index) + ".";
-		BiFunction<InventoryField<?>, String, FormField> input = (field, placeholder) -> reader
-			.field(prefix + field.id(), field, row.value(field.id()), placeholder);
+		BiFunction<InventoryField<?>, String, FormField> input = (field, sample) -> reader.field(prefix + field.id(),
+				field, row.value(field.id()), sample);
 		HostSheet.SHARED.stream()
 			.filter((field) -> row.value(field.id()).isBlank())
 			.forEach((field) -> reader.move(prefix + field.id(), (error) -> field.id()));

@@ -47,7 +47,6 @@ class HostsController {
 
 	@GetMapping(HostsPage.ROUTE)
 	String start(@RequestParam MultiValueMap<String, String> query, Model model) {
-		model.addAttribute("examples", true);
 		return this.page.show(this.drafts.ofLink(query), model);
 	}
 

@@ -57,7 +57,7 @@ public class HostsPage {
 
 	private String show(Draft draft, boolean submitted, Model model) {
 		AdvicePage.posted(ROUTE, model);
-		this.advice.fill(draft, UnaryOperator.identity(), model);
+		this.advice.fill(Resume.at(ROUTE, draft), UnaryOperator.identity(), model);
 		ClusterPlan plan = draft.recommendation().plan();
 		if (plan == null) {
 			model.addAttribute("problems", FormReader.sentences(draft.errors()));
@@ -66,7 +66,7 @@ public class HostsPage {
 		model.addAttribute("form", form(draft, plan, submitted));
 		model.addAttribute("configs", draft.errors().isEmpty() ? MainConfig.of(plan) : List.of());
 		model.addAttribute("smallZip", SmallZip.of(draft.recommendation()));
-		model.addAttribute("playbooks", plan.shape().platform().installed());
+		model.addAttribute("platform", plan.shape().platform());
 		return "hosts";
 	}
 

@@ -48,12 +48,14 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	 */
 	private static final Set<String> IN_PLACE = Set.of("backups", "monitoring", "second-site");
 
-	private static final List<String> FOLDED = List.of("CLUSTER", "NETWORK", "POSTGRESQL", "SIZES", "SCHEDULE");
+	private static final List<String> FOLDED = List.of("SSH", "BACKUPS", "CLUSTER", "NETWORK", "POSTGRESQL", "SIZES",
+			"SCHEDULE");
 
 	/** The sections that a field's name decides, instead of its group. */
 	private static final Map<String, String> SECTIONS = Map.of("applicationCidrs", "APPLICATIONS", "vip|interface",
 			"VIP", "standbyVip", "STANDBY_VIP", "standbyHosts", "STANDBY_LINES", "backupHost(Name|Address)",
-			"BACKUP_HOST", "backupHostSsh.*", "BACKUP_SSH", "s3.*", "S3", "backup(Time|Retention|Link).*", "SCHEDULE");
+			"BACKUP_HOST", "backupHostSsh.*", "BACKUP_SSH", "s3.*", "S3", "backup(Time|Retention|Link).*", "SCHEDULE",
+			"cluster|database|applicationUser", "NAMES", "databaseMemoryGb", "SIZES");
 
 	static InventoryForm of(ClusterPlan plan, HostSheet sheet, List<InputError> errors, Predicate<InputError> urgent) {
 		MultiValueMap<String, String> typed = sheet.typed();
@@ -175,9 +177,16 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		return this.groups.values().stream().flatMap(List::stream).toList();
 	}
 
-	/** Returns whether the optional fields contain an error. */
+	/**
+	 * Returns whether the optional fields have a value or an error, which must be seen.
+	 */
 	public boolean unfolded() {
-		return FOLDED.stream().flatMap((name) -> group(name).stream()).anyMatch((field) -> !field.error().isEmpty());
+		return FOLDED.stream().anyMatch(this::uses);
+	}
+
+	/** Returns whether a section has an error. */
+	public boolean fails(String name) {
+		return group(name).stream().anyMatch((field) -> !field.error().isEmpty());
 	}
 
 	/** Number of invalid entries. */

@@ -33,6 +33,20 @@ record QuestionView(Prompt prompt, GivenAnswers given) {
 		return given.answers().questionnaire().prompts().stream().map((prompt) -> new QuestionView(prompt, given));
 	}
 
+	/** The short wizard, whose step is empty, leaves some questions to the hosts form. */
+	boolean isShown(String step) {
+		return !step.isEmpty() || !this.prompt.isAt(Prompt.Place.HOSTS);
+	}
+
+	/** Returns whether an update can leave this question as other answers drew it. */
+	boolean looksTheSameWith(GivenAnswers others) {
+		return look().equals(new QuestionView(this.prompt, others).look());
+	}
+
+	private List<Object> look() {
+		return List.of(option(), follows(), matters(), unfolded(), origin(), origin().isEmpty() ? "" : suggested());
+	}
+
 	public Question question() {
 		return this.given.answers().answer(this.prompt.question()).question();
 	}

@@ -60,8 +60,7 @@ class SmallZipRoutesTests {
 			.getResponse()
 			.getHeader(HttpHeaders.LOCATION);
 		assertThat(bytes(shared)).isEqualTo(api.getResponse().getContentAsByteArray());
-		assertThat(this.mvc.get().uri("/advice/hosts?pooler=session")).bodyText()
-			.contains("The demo has no PgBouncer.");
+		assertThat(this.mvc.get().uri("/advice/demo?pooler=session")).bodyText().contains("The demo has no PgBouncer.");
 		for (String design : new String[] { "simple", "full" }) {
 			assertThat(this.mvc.get().uri("/advice/bundle.zip?files=demo&derive=all&design=" + design)).headers()
 				.hasValue(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"demo-" + design + ".zip\"");

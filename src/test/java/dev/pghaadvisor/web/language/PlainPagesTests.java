@@ -33,8 +33,8 @@ class PlainPagesTests {
 
 	private static final List<String> PAGES = List.of("/", "/advisor", "/advisor?step=sla",
 			"/advisor?step=read-scaling", "/advisor?step=failure-tolerance", "/advisor?step=environment", "/advice",
-			"/advice?criticality=revenue", "/advice?hosts=two", "/advice/details", "/advice/hosts", "/rules",
-			"/evidence", "/api", "/compare", "/deleted");
+			"/advice?criticality=revenue", "/advice?hosts=two", "/advice/details", "/advice/hosts", "/advice/demo",
+			"/rules", "/evidence", "/api", "/compare", "/deleted");
 
 	@Autowired
 	private MockMvcTester mvc;

@@ -148,7 +148,7 @@ class HostTableTests {
 			.header("HX-Request", "true")
 			.header("HX-Current-URL", "/advisor?derive=none")
 			.exchange();
-		assertThat(update).hasHeader("HX-Push-Url", "/advisor?rto=30s")
+		assertThat(update).hasHeader("HX-Replace-Url", "/advisor?rto=30s")
 			.bodyText()
 			.contains("4 hosts", ">vm4<", "“30 seconds” instead of")
 			.doesNotContain("<html", "→ 4 hosts");

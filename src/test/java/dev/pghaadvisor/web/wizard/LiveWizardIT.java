@@ -36,7 +36,8 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(changed(page)).containsText(
 				"Will you read from replicas? “Now” instead of “No” led to the full design instead of the simple one. "
 						+ "HAProxy is added worst-case write outage");
-		assertThat(page.locator("#result")).containsText("HAProxy, Keepalived");
+		assertThat(page.locator("#result")).containsText("full design");
+		assertThat(page.locator("#result .tiles .value")).hasCount(3);
 		assertThat(page.locator("#result")).containsText("New reason: To read from replicas");
 		assertThat(page.evaluate("() => window.sameDocument")).isEqualTo(true);
 		assertThat(page.evaluate("() => document.activeElement.id")).isEqualTo("read-scaling-now");
@@ -91,21 +92,13 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
-	void backForwardAndReloadKeepAnswersAndResultInSync() {
+	void answersAddNoHistoryEntryAndSurviveAReload() {
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
+		Object entries = page.evaluate("history.length");
 		answer(page, "read-scaling-planned");
 		answer(page, "read-scaling-now");
-		page.goBack();
-		assertThat(page.locator("#read-scaling-planned")).isChecked();
-		assertThat(page.url()).contains("read-scaling=planned");
-		page.goBack();
-		assertThat(page.locator("#read-scaling-none")).isChecked();
-		assertThat(changed(page)).containsText("Simple, 3 hosts");
-		page.goForward();
-		page.goForward();
-		assertThat(page.locator("#read-scaling-now")).isChecked();
-		assertThat(changed(page)).containsText("Full, 3 hosts");
+		assertThat(page.evaluate("history.length")).isEqualTo(entries);
 		page.reload();
 		assertThat(page.locator("#read-scaling-now")).isChecked();
 		assertThat(changed(page)).containsText("Full, 3 hosts");
@@ -113,31 +106,15 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(changed(page)).containsText("led to the simple design instead of the full one");
 	}
 
-	/** The user presses Back while the answer is still waiting to be sent. */
 	@Test
-	void goingBackRightAfterAnAnswerKeepsUrlAndAnswersInSync() {
-		Page page = open(desktop());
-		page.navigate(SIMPLE_SO_FAR);
-		answer(page, "read-scaling-planned");
-		answer(page, "read-scaling-now");
+	void backKeepsAnAnswerThatNeverReachedTheServer() {
 		expectAbort();
-		page.evaluate("document.getElementById('routing-pooling').click(); setTimeout(() => history.back(), 140)");
-		assertThat(page.locator("#read-scaling-planned")).isChecked();
-		page.waitForTimeout(1000);
-		assertThat(page.locator("#read-scaling-planned")).isChecked();
-		assertThat(page.locator("#routing-none")).isChecked();
-		assertThat(page.url()).contains("read-scaling=planned").doesNotContain("routing");
-	}
-
-	@Test
-	void anAnswerAfterGoingBackIsComparedWithTheDisplayedAnswers() {
 		Page page = open(desktop());
-		page.navigate(SIMPLE_SO_FAR);
-		answer(page, "read-scaling-now");
-		page.goBack();
-		assertThat(page.locator("#read-scaling-none")).isChecked();
-		answer(page, "read-scaling-planned");
-		assertThat(changed(page)).containsText("“Planned” instead of “No”");
+		page.navigate(SIMPLE_SO_FAR.replace("/advisor?step=read-scaling&", "/advice?"));
+		page.getByText("1. Questions").click();
+		page.waitForURL("**/advisor?*");
+		page.evaluate("document.getElementById('read-scaling-now').click(); history.back()");
+		assertThat(page.locator("#verdict")).containsText("full design");
 	}
 
 	@Test
@@ -212,24 +189,6 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(page.url()).doesNotContain("routing", "read-scaling=");
 	}
 
-	@Test
-	void ignoresAResponseThatArrivesAfterGoingBack() {
-		expectAbort();
-		Page page = open(desktop());
-		page.navigate(SIMPLE_SO_FAR);
-		answer(page, "read-scaling-planned");
-		List<Route> held = new ArrayList<>();
-		page.route("**/advisor?*read-scaling=now*", held::add);
-		page.locator("#read-scaling-now").click();
-		page.waitForCondition(() -> !held.isEmpty());
-		page.goBack();
-		assertThat(page.locator("#read-scaling-none")).isChecked();
-		held.get(0).resume();
-		page.waitForTimeout(300);
-		assertThat(page.url()).endsWith(SIMPLE_SO_FAR);
-		assertThat(changed(page)).containsText("Simple, 3 hosts");
-	}
-
 	@ParameterizedTest
 	@CsvSource({ "429, Too many requests", "503, went wrong on the server", "0, The server isn’t responding" })
 	void aFailedRequestShowsAnErrorAndKeepsTheAnswers(int status, String message) {
@@ -279,7 +238,7 @@ class LiveWizardIT extends BrowserTest {
 		page.getByText("Update the recommendation").click();
 		assertThat(page.locator("#read-scaling-now")).isChecked();
 		assertThat(changed(page)).containsText("Full, 3 hosts");
-		assertThat(page.locator("#result")).containsText("You could skip it if");
+		assertThat(page.locator("#result")).containsText("full design");
 		page.locator("#routing-pooling").check();
 		page.getByText("Main questions").click();
 		assertThat(page.locator("h1")).hasText("Your situation");

@@ -114,7 +114,9 @@ class SafeDefaultsTests {
 		assertThat(this.mvc.get().uri("/advice?workload=large")).bodyText()
 			.contains("64 GB of RAM", "name=\"derive\" value=\"hardware\"");
 		assertThat(this.mvc.get().uri("/advice/hosts?workload=large")).bodyText()
-			.contains("name=\"databaseMemoryGb\" value=\"\" placeholder=\"64\"");
+			.contains("name=\"databaseMemoryGb\" value=\"\"")
+			.containsPattern("id=\"databaseMemoryGb-hint\".*Default: 64<")
+			.doesNotContain("placeholder");
 		assertThat(answersFile("workload=large&derive=hardware")).contains("databaseMemoryGb: 64", "backups: none");
 	}
 

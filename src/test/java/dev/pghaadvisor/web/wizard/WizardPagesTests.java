@@ -69,7 +69,7 @@ class WizardPagesTests {
 			.bodyText()
 			.contains("<input type=\"hidden\" name=\"assume-crash\" value=\"3\">")
 			.doesNotContain("were replaced");
-		assertThat(live("/advisor?step=sla&rto=30s&assume-crash=3", "")).hasHeader("HX-Push-Url",
+		assertThat(live("/advisor?step=sla&rto=30s&assume-crash=3", "")).hasHeader("HX-Replace-Url",
 				"/advisor?step=sla&rto=30s&assume-crash=3");
 		assertThat(this.mvc.get().uri("/advisor")).bodyText().doesNotContain("assume-");
 	}
@@ -95,7 +95,7 @@ class WizardPagesTests {
 					"<input type=\"hidden\" name=\"size\" value=\"simple-3\">")
 			.doesNotContain("were replaced");
 		assertThat(live("/advisor?step=sla&rto=30s&" + built, "https://a/advisor?step=sla&" + built))
-			.hasHeader("HX-Push-Url", "/advisor?step=sla&rto=30s&" + built);
+			.hasHeader("HX-Replace-Url", "/advisor?step=sla&rto=30s&" + built);
 		assertThat(this.mvc.get().uri("/advice?read-scaling=now&" + built)).hasStatusOk()
 			.bodyText()
 			.contains("Keep the simple design: 3 hosts",
@@ -125,11 +125,10 @@ class WizardPagesTests {
 					"https://advisor.example.org/advisor?step=read-scaling&criticality=internal&failover-errors=tolerated")
 			.exchange();
 		assertThat(result).hasStatusOk()
-			.hasHeader("HX-Push-Url",
+			.hasHeader("HX-Replace-Url",
 					"/advisor?step=read-scaling&criticality=internal&read-scaling=now&failover-errors=tolerated")
 			.containsHeader("Content-Security-Policy");
-		assertThat(result.getResponse().getHeaders(HttpHeaders.VARY))
-			.contains("HX-Request, HX-History-Restore-Request");
+		assertThat(result.getResponse().getHeaders(HttpHeaders.VARY)).contains("HX-Request");
 		assertThat(result).bodyText()
 			.contains("id=\"changed\"", "Full, 3 hosts", "“Now” instead of “No”", "led to the full design",
 					"New reason: ")
@@ -137,43 +136,36 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void showsTheFilesAndLinesThatAnAnswerChanged() {
+	void thePanelShowsTheDrawingAndThreeFiguresInsteadOfFiles() {
 		assertThat(live("/advisor?step=sla&rto=30s", "https://advisor.example.org/advisor?step=sla")).bodyText()
-			.containsPattern("<h3>\\d+ files, \\d+ lines changed</h3>")
-			.contains(
-					"/advice/files/hosts/pg1/etc/patroni/config.yml?rto=30s&amp;derive=hardware&amp;since=derive%3Dhardware\"");
-		assertThat(live("/advisor?step=sla&drivers=single-host", "https://advisor.example.org/advisor?step=sla"))
-			.bodyText()
-			.doesNotContain("lines changed");
+			.containsSubsequence("class=\"verdict\"", "class=\"drawing", "class=\"value\"", "class=\"value\"",
+					"class=\"value\"")
+			.doesNotContain("<pre", "config.yml");
 	}
 
 	@Test
-	void backAndForwardLoadTheWholePage() {
-		assertThat(this.mvc.get()
-			.uri("/advisor?step=read-scaling&read-scaling=now")
-			.header("HX-Request", "true")
-			.header("HX-History-Restore-Request", "true")).hasStatusOk()
-			.bodyText()
-			.contains("<html", "<form", "id=\"read-scaling-now\" name=\"read-scaling\" value=\"now\" checked");
+	void anUpdateRedrawsOnlyTheQuestionsThatChanged() {
+		assertThat(live("/advisor?criticality=lab&derive=all", "/advisor")).bodyText()
+			.contains("id=\"now-rto\"", "id=\"suggested-backups\"")
+			.doesNotContain("id=\"now-work\"");
 	}
 
 	@Test
 	void normalRequestsReturnTheWholePageWithoutAChangeSummary() {
 		MvcTestResult result = this.mvc.get().uri("/advisor?step=read-scaling&read-scaling=now").exchange();
-		assertThat(result.getResponse().getHeaders(HttpHeaders.VARY))
-			.contains("HX-Request, HX-History-Restore-Request");
+		assertThat(result.getResponse().getHeaders(HttpHeaders.VARY)).contains("HX-Request");
 		assertThat(result).hasStatusOk()
-			.doesNotContainHeader("HX-Push-Url")
+			.doesNotContainHeader("HX-Replace-Url")
 			.bodyText()
 			.contains("<html", "Full, 3 hosts")
 			.doesNotContain("class=\"asked\"");
 	}
 
 	@Test
-	void unchangedAnswersAddNoHistoryEntry() {
+	void unchangedAnswersHaveNoChangeSummary() {
 		assertThat(live("/advisor?step=sla&rto=30s", "https://advisor.example.org/advisor?step=sla&rto=30s"))
 			.hasStatusOk()
-			.hasHeader("HX-Push-Url", "false")
+			.hasHeader("HX-Replace-Url", "/advisor?step=sla&rto=30s")
 			.bodyText()
 			.doesNotContain("class=\"asked\"");
 	}

@@ -1,0 +1,201 @@
+package dev.pghaadvisor.web.wizard;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ForkJoinTask;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.plan.inventory.StatedSize;
+import dev.pghaadvisor.questionnaire.Derive;
+import dev.pghaadvisor.questionnaire.Prompt;
+import dev.pghaadvisor.questionnaire.Questionnaire;
+import dev.pghaadvisor.questionnaire.Section;
+import dev.pghaadvisor.report.change.Consequence;
+import dev.pghaadvisor.web.input.AssumptionForm;
+import dev.pghaadvisor.web.input.Draft;
+import dev.pghaadvisor.web.input.Drafts;
+import dev.pghaadvisor.web.input.GivenAnswers;
+import jakarta.servlet.http.HttpServletResponse;
+
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/**
+ * The first step, which asks the questions beside a live panel. Requests with hosts are
+ * posts, because hosts must stay out of links.
+ */
+@Controller
+class QuestionsController {
+
+	private static final String ROUTE = "/advisor";
+
+	/** The header with which htmx asks for the panel only. */
+	private static final String LIVE = "HX-Request";
+
+	/** The browser's URL has the previous answers, so no session is needed. */
+	private static final String SHOWN = "HX-Current-URL";
+
+	/** The answers for a user who starts the wizard. */
+	private static final MultiValueMap<String, String> FRESH = MultiValueMap
+		.fromSingleValue(Map.of(Derive.KEY, Derive.ALL.id()));
+
+	private final Advisor advisor;
+
+	private final Questionnaire questionnaire;
+
+	private final AdvicePage page;
+
+	private final Drafts drafts;
+
+	QuestionsController(Advisor advisor, AdvicePage page, Drafts drafts) {
+		this.advisor = advisor;
+		this.questionnaire = advisor.questionnaire();
+		this.page = page;
+		this.drafts = drafts;
+	}
+
+	/** The same URL returns either a page or a fragment. */
+	@ModelAttribute
+	void vary(HttpServletResponse response) {
+		response.addHeader(HttpHeaders.VARY, LIVE);
+	}
+
+	@GetMapping(ROUTE)
+	String questions(@RequestParam MultiValueMap<String, String> query, Model model, HttpServletResponse response) {
+		GivenAnswers given = GivenAnswers.of(this.questionnaire,
+				isFresh(query) ? FRESH : AssumptionForm.without(query));
+		if (!given.canonical() && given.replaced().isEmpty()) {
+			return "redirect:" + link(given, step(query), AssumptionForm.of(null, query));
+		}
+		return show(this.drafts.ofLink(given, query), query, model, response);
+	}
+
+	@PostMapping(path = ROUTE, consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
+	String questionsWithHosts(@RequestParam MultiValueMap<String, String> typed, Model model,
+			HttpServletResponse response) {
+		Draft draft = this.drafts.ofForm(typed);
+		if (typed.containsKey(Resume.FIELD) && draft.fitsInLink() && draft.isReady()) {
+			return "redirect:" + link(draft.given(), step(typed), draft.assumptions());
+		}
+		model.addAttribute("resendTo", ROUTE);
+		model.addAttribute("kept", draft.besideLink());
+		return show(draft, typed, model, response);
+	}
+
+	private String show(Draft draft, MultiValueMap<String, String> typed, Model model, HttpServletResponse response) {
+		WizardController.remember(response);
+		String step = step(typed);
+		fill(draft, step, model);
+		GivenAnswers suggested = draft.suggested();
+		model.addAttribute("step", step);
+		model.addAttribute("typedSize", typed.getFirst(StatedSize.FIELD));
+		model.addAttribute("deciding", this.advisor.deciding());
+		model.addAttribute("topics", Topic.all(suggested));
+		model.addAttribute("views",
+				QuestionView.all(suggested).collect(Collectors.toMap((view) -> view.question().id(), (view) -> view)));
+		model.addAttribute("others", others(draft, step));
+		return "advisor";
+	}
+
+	/** Returns only the parts of the questionnaire that an answer changes. */
+	@GetMapping(path = ROUTE, headers = LIVE)
+	String live(@RequestParam MultiValueMap<String, String> query,
+			@RequestHeader(name = SHOWN, defaultValue = "") String shown, Model model, HttpServletResponse response) {
+		return update(() -> this.drafts.ofLink(query), query, shown, model, response);
+	}
+
+	@PostMapping(path = ROUTE, headers = LIVE, consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
+	String liveWithHosts(@RequestParam MultiValueMap<String, String> typed,
+			@RequestHeader(name = SHOWN, defaultValue = "") String shown, Model model, HttpServletResponse response) {
+		return update(() -> this.drafts.ofForm(typed), typed, shown, model, response);
+	}
+
+	private String update(Supplier<Draft> now, MultiValueMap<String, String> typed, String shown, Model model,
+			HttpServletResponse response) {
+		// Planning is most of an update's work, so a free core takes the previous
+		// answers.
+		ForkJoinTask<Optional<Draft>> previous = ForkJoinTask.adapt(() -> before(shown, typed)).fork();
+		Draft draft = now.get();
+		Optional<Draft> before = previous.join();
+		String step = step(typed);
+		// An answer adds no history entry, because Back keeps the newest answers.
+		response.setHeader("HX-Replace-Url", fill(draft, step, model).address());
+		before.flatMap(
+				(then) -> Consequence.between(then.recommendation().evaluation(), draft.recommendation().evaluation()))
+			.ifPresent((consequence) -> model.addAttribute("consequence", consequence));
+		Optional<GivenAnswers> onPage = before.map(Draft::suggested);
+		List<QuestionView> views = QuestionView.all(draft.suggested())
+			.filter((view) -> view.isShown(step) && onPage.filter(view::looksTheSameWith).isEmpty())
+			.toList();
+		model.addAttribute("lines",
+				views.stream().filter((view) -> step.isEmpty() && !view.prompt().isAt(Prompt.Place.FIRST)).toList());
+		model.addAttribute("suggestions", views.stream().filter((view) -> !view.origin().isEmpty()).toList());
+		return "questions :: live";
+	}
+
+	/** The draft that the page shows until this update arrives. */
+	private Optional<Draft> before(String shown, MultiValueMap<String, String> typed) {
+		if (shown.isEmpty()) {
+			return Optional.empty();
+		}
+		boolean fresh = GivenAnswers.parameters(shown).filter(QuestionsController::isFresh).isPresent()
+				&& Derive.ALL.id().equals(typed.getFirst(Derive.KEY));
+		return Optional.of(this.drafts.withAnswers(
+				fresh ? GivenAnswers.of(this.questionnaire, FRESH) : GivenAnswers.ofAddress(this.questionnaire, shown),
+				typed));
+	}
+
+	private Resume fill(Draft draft, String step, Model model) {
+		Resume resume = new Resume(ROUTE, link(draft.given(), step, draft.assumptions()), draft);
+		this.page.fill(resume, Recommendation::withoutAlternatives, model);
+		model.addAttribute("summary", draft.recommendation().summary());
+		return resume;
+	}
+
+	/** Returns whether the user is starting without any answers. */
+	private static boolean isFresh(MultiValueMap<String, String> query) {
+		return query.keySet().stream().allMatch(GivenAnswers.STEP::equals);
+	}
+
+	/** The section to open in the full questionnaire, or empty for the short wizard. */
+	private String step(MultiValueMap<String, String> query) {
+		String id = query.getFirst(GivenAnswers.STEP);
+		return (id == null) ? ""
+				: this.questionnaire.sections().stream().map(Section::id).filter(id::equals).findFirst().orElse("all");
+	}
+
+	/** Values without an input on this page are passed along as hidden fields. */
+	private static Map<String, String> others(Draft draft, String step) {
+		Map<String, String> others = draft.parameters();
+		others.putIfAbsent(Derive.KEY, Derive.NONE.id());
+		others.remove(StatedSize.FIELD);
+		QuestionView.all(draft.given())
+			.filter((view) -> view.isShown(step))
+			.forEach((view) -> others.remove(view.prompt().question()));
+		return others;
+	}
+
+	private static String link(GivenAnswers given, String step, AssumptionForm assumptions) {
+		Map<String, String> query = new LinkedHashMap<>(step.isEmpty() ? Map.of() : Map.of(GivenAnswers.STEP, step));
+		query.putAll(given.carried());
+		query.putAll(assumptions.carried());
+		if (given.carried().isEmpty() && assumptions.carried().isEmpty()) {
+			query.put(Derive.KEY, Derive.NONE.id());
+		}
+		return GivenAnswers.link(ROUTE, query);
+	}
+
+}

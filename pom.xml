@@ -10,7 +10,8 @@
 	</parent>
 	<groupId>dev.pghaadvisor</groupId>
 	<artifactId>pg-ha-advisor</artifactId>
-	<version>0.1.0</version>
+	<!-- The release's name: its year and month, and a number for further ones in that month. -->
+	<version>2027.1</version>
 	<name>PG HA Advisor</name>
 	<description>Recommends a PostgreSQL high-availability design, explains it, and generates a tested bundle.</description>
 
@@ -254,6 +255,8 @@
 
 	<build>
 		<directory>${advisor.build.directory}</directory>
+		<!-- Released commands use this path. -->
+		<finalName>pg-ha-advisor-0.1.0</finalName>
 		<resources>
 			<resource>
 				<directory>src/main/resources</directory>

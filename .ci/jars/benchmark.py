@@ -24,6 +24,8 @@ KINDS: Mapping[str, Callable[[Answers, Answers], Request]] = {
     "advice API": lambda _, answers: Request.api("advice", answers),
     "zip": lambda _, answers: Request.api("bundle.zip", answers),
 }
+# The rows that --publish keeps.
+HEADLINE = re.compile(r"\|( \||---| first page| `bundle` on| peak|.*ordinary, median)")
 # The samples of each row, for each jar.
 Samples = dict[str, dict[Path, list[float]]]
 
@@ -114,7 +116,8 @@ def main() -> None:
     results = "".join(f"{row}\n" for row in table(options.jars, samples))
     print(results, end="")
     if options.publish:
-        page, found = re.subn(r"(?m)^\| \| .*\n(\|.*\n)+", results, options.publish.read_text(encoding="utf-8"))
+        headline = "".join(row for row in results.splitlines(keepends=True) if HEADLINE.match(row))
+        page, found = re.subn(r"(?m)^\| \| .*\n(\|.*\n)+", headline, options.publish.read_text(encoding="utf-8"))
         if found != 1:
             raise SystemExit(f"{options.publish} must have one table whose first cell is empty")
         options.publish.write_text(page, encoding="utf-8")

@@ -1,33 +1,32 @@
 package dev.pghaadvisor.report;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.JarURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Properties;
 import java.util.zip.CRC32;
 
 import dev.pghaadvisor.bundle.Sha256;
+import dev.pghaadvisor.text.Release;
 
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 /**
- * The advisor's version: the build's version and a fingerprint of everything that shapes
+ * The advisor's version: the release's name and a fingerprint of everything that shapes
  * a report or a bundle. Rules have their own version.
  */
 public final class GeneratorVersion {
 
 	/** The templates for generated files are compiled to classes. */
 	private static final List<String> CONTENT = List.of("dev/pghaadvisor/**/*.class", "programs/**/*.py",
-			"ansible/**/*.*", "platforms/*.yaml", "captured/*.yaml", "evidence/*.json", "designs/*.json",
+			"ansible/**/*.*", "platforms/*.yaml", "captured/*.yaml", "evidence/*.json", "designs/*.*",
 			"templates/**/*.html", "messages/*.properties");
 
-	private static final String CURRENT = read() + "-" + fingerprint(GeneratorVersion.class.getClassLoader());
+	private static final String CURRENT = Release.NAME + "-" + fingerprint(GeneratorVersion.class.getClassLoader());
 
 	private GeneratorVersion() {
 	}
@@ -62,20 +61,6 @@ public final class GeneratorVersion {
 		CRC32 checksum = new CRC32();
 		checksum.update(file.getContentAsByteArray());
 		return checksum.getValue();
-	}
-
-	private static String read() {
-		try (InputStream in = GeneratorVersion.class.getResourceAsStream("/META-INF/build-info.properties")) {
-			if (in == null) {
-				return "unreleased";
-			}
-			Properties properties = new Properties();
-			properties.load(in);
-			return properties.getProperty("build.version", "unreleased");
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("build-info.properties cannot be read", ex);
-		}
 	}
 
 }

@@ -66,7 +66,11 @@ All names and addresses in this report are examples.${"\n"}
 | ${text(row.title())} | ${band.outage().unbounded() ? band.most() : band.likely()} | ${band.most()} |${!brief.showsMeasurements() ? "" : band.outage().figures().measured().isEmpty() ? " not measured |" : " " + band.outage().figures().measured() + " |"}
 @endfor
 
-${text(view.sides().get(0).whose() + " " + view.decision().withoutEtcd())}
+${text(view.sides().get(0).whose())}
+
+@for(var limit : view.decision().limits())
+- ${text(limit.english())}
+@endfor
 @template.notices(title = "Other risks", notices = brief.otherRisks())
 @if(!view.decision().splitBrain().isEmpty())
 

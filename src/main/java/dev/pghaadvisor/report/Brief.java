@@ -26,7 +26,7 @@ public record Brief(Report view) {
 
 	private static final Pattern SENTENCES = Pattern.compile("(?<=[.?!]) ");
 
-	private static final Pattern KEEPALIVES = Pattern.compile("(?i)(?=keepalives)|(?<=keepalives)");
+	private static final Pattern KEEPALIVES = Pattern.compile("(?i)(?=TCP.keepalives)|(?<=keepalives)");
 
 	/** The subnet reserved for documentation (RFC 5737). */
 	private static final String EXAMPLE_NETWORK = "192.0.2.";
@@ -130,7 +130,8 @@ public record Brief(Report view) {
 	/** Reports before schema 16 also show a column without measurements. */
 	public boolean showsMeasurements() {
 		return this.view.opening() == null || commonFailures().stream()
-			.anyMatch((row) -> !row.bands().get(0).outage().figures().measured().isEmpty());
+			.map((row) -> row.bands().get(0).outage().figures())
+.anyMatch((figures) -> figures != null && !figures.measured().isEmpty());
 	}
 
 	private static int rarity(FailureChart.Row row) {

@@ -14,6 +14,7 @@ import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
@@ -33,15 +34,15 @@ import dev.pghaadvisor.text.Messages;
  * @param splitBrain what keeps two hosts from accepting writes (since schema 12)
  * @param haproxy whether the cluster needs HAProxy (since schema 12)
  * @param layers the offer of own hosts for etcd and HAProxy (since schema 15)
- * @param withoutEtcd what happens while etcd is unreachable (since schema 16)
+ * @param limits the failures that the cluster doesn't handle by itself (since schema 16)
  */
 public record Decision(List<Verdict> requirements, List<Order> order, List<Message> migration, List<Message> gains,
 		@Nullable OtherDesign other, List<Message> sizing, @Nullable FewerHosts fewerHosts, List<Message> splitBrain,
-		@Nullable HaproxyAnswer haproxy, @Nullable Layers layers, @Nullable Message withoutEtcd) {
+		@Nullable HaproxyAnswer haproxy, @Nullable Layers layers, List<Message> limits) {
 
 	/** Blocked advice and reports before schema 10 have no verdicts. */
 	static final Decision NONE = new Decision(List.of(), List.of(), List.of(), List.of(), null, List.of(), null,
-			List.of(), null, null, null);
+			List.of(), null, null, List.of());
 
 	public Decision {
 		requirements = List.copyOf(requirements);
@@ -50,6 +51,7 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		gains = List.copyOf(gains);
 		sizing = ReportView.orEmpty(sizing);
 		splitBrain = ReportView.orEmpty(splitBrain);
+		limits = ReportView.orEmpty(limits);
 	}
 
 	/** A smaller size, and the answers that lead to it. */
@@ -133,7 +135,20 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 					.separateLayers()
 					.map((remedy) -> new Layers(remedy, fix(remedy, recommendation)))
 					.orElse(null),
-				Message.of(shape.single() ? "without-etcd.server" : "without-etcd.cluster"));
+				limits(cluster));
+	}
+
+	private static List<Message> limits(Assessment cluster) {
+		boolean single = cluster.shape().single();
+		List<String> keys = new ArrayList<>(List.of(single ? "etcd.server" : "etcd"));
+		if (!single && !cluster.survival().fatalPairs().isEmpty()) {
+			keys.add("two-hosts");
+		}
+		if (OtherSite.of(cluster.plan()).isEmpty() && !cluster.survival().spansSites()) {
+			keys.add("site");
+		}
+		keys.add("mistake");
+		return keys.stream().map((key) -> Message.of("limit." + key)).toList();
 	}
 
 	/** One server is down for as long as the availability estimate assumes. */

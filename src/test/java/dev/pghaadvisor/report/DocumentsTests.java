@@ -162,7 +162,7 @@ class DocumentsTests {
 						new HaproxyAnswer(true, Message.plain(HOSTILE), Message.plain(HOSTILE),
 								List.of(new HaproxyAnswer.Flip(Message.plain(HOSTILE), Map.of(), HOSTILE)),
 								Message.plain(HOSTILE)),
-						null, Message.plain(HOSTILE)),
+						null, List.of(text)),
 				null, view.replay(),
 				new ClientSettings(List.of(Message.plain(HOSTILE)),
 						List.of(new ClientSettings.Driver(

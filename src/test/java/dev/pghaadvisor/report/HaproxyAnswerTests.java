@@ -68,7 +68,7 @@ class HaproxyAnswerTests {
 			ReportView view = view(Recommendations.answers("derive=all&" + answer), Map.of());
 			HaproxyAnswer haproxy = view.decision().haproxy();
 			assertThat(haproxy.title() + " " + view.brief().why() + haproxy.effect()).startsWith("We recommend")
-				.contains("measured with keepalives on")
+				.contains("measured with TCP keepalives on")
 				.doesNotContain("read", "grow");
 		}
 	}

@@ -172,9 +172,9 @@ class PagesIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/advice");
 		submit(page);
-		assertThat(page.getByText("Met:").first().isVisible()).isFalse();
+		assertThat(page.locator(".costs .risks details > p").nth(1).isVisible()).isFalse();
 		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
-		assertThat(page.getByText("Met:").first().isVisible()).isTrue();
+		assertThat(page.locator(".costs .risks details > p").nth(1).isVisible()).isTrue();
 		for (String unprinted : List.of("header.site", ".again button", ".share", ".delete")) {
 			assertThat(page.locator(unprinted).first().isVisible()).as(unprinted).isFalse();
 		}

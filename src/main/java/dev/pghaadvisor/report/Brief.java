@@ -130,8 +130,8 @@ public record Brief(Report view) {
 	/** Reports before schema 16 also show a column without measurements. */
 	public boolean showsMeasurements() {
 		return this.view.opening() == null || commonFailures().stream()
-			.map((row) -> row.bands().get(0).outage().figures())
-.anyMatch((figures) -> figures != null && !figures.measured().isEmpty());
+			.map((row) -> row.bands().get(0).outage())
+.anyMatch((outage) -> outage != null && !outage.figures().measured().isEmpty());
 	}
 
 	private static int rarity(FailureChart.Row row) {

@@ -16,8 +16,8 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 /**
- * The advisor's version: the release's name and a fingerprint of everything that shapes
- * a report or a bundle. Rules have their own version.
+ * The advisor's version: the release's name and a fingerprint of everything that shapes a
+ * report or a bundle. Rules have their own version.
  */
 public final class GeneratorVersion {
 

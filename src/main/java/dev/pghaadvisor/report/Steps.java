@@ -53,7 +53,8 @@ final class Steps {
 	}
 
 	private static Message machines(ClusterPlan plan) {
-		return Message.of((plan.allHosts().size() > 1 || plan.hasStandbyServer()) ? "step.order-machines" : "step.order-server",
+		return Message.of(
+				(plan.allHosts().size() > 1 || plan.hasStandbyServer()) ? "step.order-machines" : "step.order-server",
 				hardware(plan));
 	}
 

@@ -131,7 +131,7 @@ public record Brief(Report view) {
 	public boolean showsMeasurements() {
 		return this.view.opening() == null || commonFailures().stream()
 			.map((row) -> row.bands().get(0).outage())
-.anyMatch((outage) -> outage != null && !outage.figures().measured().isEmpty());
+			.anyMatch((outage) -> outage != null && !outage.figures().measured().isEmpty());
 	}
 
 	private static int rarity(FailureChart.Row row) {

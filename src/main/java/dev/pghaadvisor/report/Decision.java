@@ -163,7 +163,8 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		Map<String, String> query = new HashMap<>(recommendation.given());
 		query.put(Built.DESIGN, design.id());
 		// Beside a miss, its remedy matters more than a design that misses it too.
-		Optional<List<Message>> costs = (recommendation.missed() > 0) ? Optional.empty() : recommendation.explanation().switchTo(design);
+		Optional<List<Message>> costs = (recommendation.missed() > 0) ? Optional.empty()
+				: recommendation.explanation().switchTo(design);
 		String key = recommendation.requirements().stream().filter(Requirement::scored).allMatch(Requirement::met)
 				? "decision.both-meet" : "decision.both-meet-the-same";
 		return new OtherDesign(Message.of("decision.take-" + design.id()), ReportView.query(query),

@@ -17,6 +17,9 @@
 
 ## What to order
 
+@if(view.opening() != null && view.opening().existing() != null)
+${text(view.opening().existing().english()) + "\n"}
+@endif
 @for(var machines : view.decision().order())
 - ${text(machines.toString())}
 @endfor

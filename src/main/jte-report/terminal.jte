@@ -7,6 +7,10 @@ ${view.headline()}
 @if(view.opening() != null)
 ${view.opening().title().english()}. ${(view.opening() + " " + view.advised()).strip()}
 
+@if(view.opening().existing() != null)
+${view.opening().existing().english()}
+
+@endif
 @endif
 ${view.summary()}
 @if(view.opening() == null && !(view.why() + view.advised()).isBlank())

@@ -19,6 +19,7 @@ Restore onto new hosts: [add-ons/10-all-hosts-lost, add-ons-s3/10-all-hosts-lost
 Import with a dump: [import/01-dump]
 Import logically: [import/02-logical, life/01-import]
 Import physically: [import/03-physical]
+Keep your server: [keep-server/02-join, keep-server/03-fail-over, keep-server/05-one-spare]
 Switch between sites: [two-servers/02-switch, two-sites-full/02-switch, earlier-pair/02-switch, small-site/01-switch, standby-upgrade/00-set-up]
 Take over from a lost site: [two-servers/04-take-over, two-sites-full/04-take-over, standby-upgrade/02-both-lost, small-site/02-late-link, life/09-first-site-lost]
 Change passwords: [operations/04-rotate, simple-deployment/Rotate all passwords while a client writes, life/07-rotate]

@@ -1,5 +1,6 @@
 @import dev.pghaadvisor.bundle.GitIgnore
 @import dev.pghaadvisor.bundle.Snippet
+@import dev.pghaadvisor.plan.KeptServer
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{boolean playbooks = cluster.platform().installed();}
 #!/bin/sh
@@ -73,6 +74,11 @@ cd "$(dirname "$0")"
 command -v openssl >/dev/null 2>&1 || die "openssl is not installed"
 [ -z "$(find . -prune -perm -0002)" ] ||
 	die "this folder is world-writable, so ${playbooks ? "Ansible would ignore its ansible.cfg" : "others could replace its secrets"}: move the folder to your home directory"
+@if(KeptServer.of(cluster.plan()).isPresent())
+# New secrets wouldn't match those of the interim cluster.
+[ -n "$old" ] || [ -e secrets/replication ] ||
+	die "these files keep your existing server, so start in ${KeptServer.FOLDER}/: see 'Keep your server' in IMPORT.md. After the cutover, run sh prepare.sh --from ${KeptServer.FOLDER} here"
+@endif
 
 if [ -n "$old" ]; then
 	[ -d "$old/secrets" ] || die "$old has no secrets folder: specify the folder of the bundle that you installed"

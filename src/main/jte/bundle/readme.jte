@@ -46,7 +46,10 @@
 **The standby's files are in `second/`.** Install this cluster first, then follow [STANDBY.md](STANDBY.md).
 
 @endif
-@if(cluster.plan().advice().settings().value(ImportMethod.CHOICE) != ImportMethod.NONE && !cluster.second())
+@if(dev.pghaadvisor.plan.KeptServer.of(cluster.plan()).isPresent())
+**${cluster.view().text(InventoryFields.KEPT_HOST)} is your existing server.** Follow [Keep your server](IMPORT.md#keep-your-server), which replaces the two commands under Install.
+
+@elseif(cluster.plan().advice().settings().value(ImportMethod.CHOICE) != ImportMethod.NONE && !cluster.second())
 **To move your database in,** install this cluster on new hosts, leave it empty and follow [IMPORT.md](IMPORT.md).
 
 @endif

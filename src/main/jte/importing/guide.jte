@@ -5,6 +5,12 @@
 
 **Before you install,** check whether the source also has a role named `${cluster.applicationUser()}`. See [what to do then](#if-a-role-exists-on-both-sides).
 
+@if(dev.pghaadvisor.plan.KeptServer.of(cluster.plan()).isPresent())
+@template.importing.keep(cluster = cluster)
+
+## Methods
+
+@endif
 | method | used when | writes stop for |
 |---|---|---|
 | physical | the major version, the processor and the collation library match | seconds |

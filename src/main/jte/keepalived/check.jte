@@ -55,7 +55,9 @@ together() {
     !{var witnesses = host.etcd().witnesses();}
     # With only two database hosts, query the witness to find out whether the peer failed or this host is
     # isolated.
-    ${curl} -sS -o /dev/null -m 0.9 ${host.urls().patroni(host.otherAddresses(Role.POSTGRESQL))}/liveness && return
+    @for(var peer : host.others(Role.POSTGRESQL))
+    ${curl} -sS -o /dev/null -m 0.9 ${host.urls().patroni(peer.address())}/liveness && return
+    @endfor
     @if(host.etcd().tls())
     # etcd rejects clients without a certificate, and the user running this script can't read the
     # certificate. A rejection still proves that the witness is reachable (curl exits with 35, 52, 55 or 56).

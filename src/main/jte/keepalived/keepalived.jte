@@ -60,6 +60,10 @@ vrrp_instance postgresql {
         @for(Member member : host.others(Role.KEEPALIVED))
         ${member.address()}
         @endfor
+        @if(host.others(Role.KEEPALIVED).isEmpty())
+        # This host will join later. Without a peer, Keepalived would use multicast.
+        ${dev.pghaadvisor.plan.KeptServer.awaitedBy(host.plan()).orElseThrow().address().value()}
+        @endif
     }
     virtual_ipaddress {
         ${host.vipWithPrefix()} dev ${host.networkInterface()}

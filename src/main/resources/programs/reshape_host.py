@@ -22,6 +22,7 @@ Json = dict[str, Any]
 T = TypeVar("T")
 
 PENDING = Path("/var/lib/pg-ha/pending")
+IMPORT = Path("/var/lib/pg-ha/import.json")
 PATRONI = Path("/etc/patroni/config.yml")
 ETCD = Path("/etc/default/etcd")
 ETCD_JOIN = Path("/etc/default/etcd-join")
@@ -134,11 +135,25 @@ def restarts(new_config: str) -> list[str]:
     return [name for name, pending in found if pending == "t" or str(old.get(name)) != str(new.get(name))]
 
 
+def before_joining(data: Path) -> Json:
+    """Returns what decides whether an imported server can become a database host."""
+    facts: Json = {
+        "free": shutil.disk_usage(next(folder for folder in (data, *data.parents) if folder.exists())).free,
+        "foreign_data": any(data.glob("*")) and not shutil.which("hactl"),
+    }
+    if IMPORT.exists():
+        facts["import"] = json.loads(IMPORT.read_text(encoding="utf-8")).get("phase")
+    if active("patroni.service"):
+        facts["bytes"] = attempt(lambda: int(sql("SELECT sum(pg_database_size(oid)) FROM pg_database")))
+    return facts
+
+
 def survey(given: Json, _: str) -> None:
     facts: Json = {
         "data": Path(given["data_dir"], "PG_VERSION").exists(),
         "etcd_data": any(etcd_folder(given["cluster"]).glob("wal/*.wal")),
         "haproxy": active("haproxy.service"),
+        **before_joining(Path(given["data_dir"])),
     }
     claim = Path("/etc/pg-ha/claim")
     if vip := re.search(r"VIP ([0-9.]+)", claim.read_text() if claim.exists() else ""):

@@ -74,6 +74,7 @@ class Plan:
         self.new = new
         self.reporting = former.get("reporting_host")
         self.hosts = read_hosts(former, new, given["hosts"])
+        self.kept = next((host for host in self.hosts if host.name == former.get("kept_host")), None)
         self.gone = given["gone"].replace(",", " ").split()
         self.replaced = given["replaced"]
         design = "simple" if any(host.saw("simple") for host in self.hosts) else former["design"]
@@ -162,6 +163,25 @@ class Plan:
         if leaving and not any(host.gets("haproxy") and host.saw("haproxy") for host in proxies):
             raise Refusal("At least one running HAProxy must stay. Start or add others before you remove these.")
 
+    def check_kept_host(self) -> None:
+        """Joining ends the server's own PostgreSQL, so the cluster must have taken over from it."""
+        kept = self.kept
+        if kept is None or not kept.gets("postgresql"):
+            return
+        if not any(host.saw("import") == "done" for host in self.hosts):
+            raise Refusal(f"{kept.name} can only join after the cutover. See 'Keep your server' in IMPORT.md.")
+        if kept.saw("foreign_data"):
+            folder = self.new["postgresql"]["data_dir"]
+            raise Refusal(f"{folder} on {kept.name} has files that Patroni would overwrite. Move them elsewhere.")
+        # An interrupted join has already used some of the space. The import's check also adds a fifth for WAL.
+        begun = kept.saw("data") or any(member["Host"] == kept.address for member in self.members)
+        needed = max(host.saw("bytes") or 0 for host in self.hosts) * 6 // 5
+        if not begun and kept.saw("free") < needed:
+            raise Refusal(
+                f"{kept.name} has {kept.saw('free') >> 20} MB free, but a second copy needs {needed >> 20} MB."
+                " Add space, or move the old data directory to another disk."
+            )
+
     def services_to_stop(self, host: Host) -> list[str]:
         """Keepalived serves the VIP until the cutover when the design changes."""
         kept = (*host.after.get("services", []), *KEPT_SERVICES, *(["keepalived.service"] if self.to_full else []))
@@ -210,6 +230,7 @@ class Plan:
         self.check_hosts()
         self.check_cluster()
         self.check_change()
+        self.check_kept_host()
         reached = [host for host in self.hosts if host.survey is not None]
         staying = [host for host in self.hosts if host.gets("postgresql")]
         return {

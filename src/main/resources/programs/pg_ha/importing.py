@@ -37,6 +37,7 @@ from pg_ha import (
     import_expressions,
     import_extensions,
     import_health,
+    import_local_logins,
     import_logical,
     import_logins,
     import_physical,
@@ -122,6 +123,7 @@ def check(method: str = "", *options: str) -> None:
     logins = list(import_logins.problems(source, cluster, names, import_logins.sessions(source, names), copied=False))
     blockers: list[str] = []
     remarks = [*import_roles.weak_commits(source), *import_archiving.remarks(source, cluster)]
+    remarks += import_local_logins.remarks(source, cluster)
     for option, override, problems in (
         (IGNORE_LOGINS, import_logins.OVERRIDE, logins),
         (IGNORE_ARCHIVING, import_archiving.OVERRIDE, list(import_archiving.problems(source, cluster))),

@@ -14,6 +14,7 @@ import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.BrokenInvariantException;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.Inventory;
@@ -65,6 +66,7 @@ record Planner(Intent intent, Layout layout) {
 		Inventory inventory = inventory();
 		try {
 			ClusterPlan plan = Components.plan(this.layout.advice(), shape(), inventory);
+			KeptServer.check(plan);
 			return mirrorsStandby(plan)
 					? Components.plan(this.layout.advice(), shape(), inventory.withMirroredStandby(shape())) : plan;
 		}

@@ -7,6 +7,7 @@ import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.forecast.Requirements;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.plan.shape.Standby;
@@ -40,8 +41,11 @@ public record SmallZip(boolean offered, List<Message> gaps, Message refusal) {
 			.orElseGet(() -> new SmallZip(true, gaps(recommendation, full), Message.NONE));
 	}
 
-	/** Half of a pair would leave the second server without files. */
 	static Optional<Message> refusal(ClusterPlan full) {
+		if (KeptServer.of(full).isPresent()) {
+			return Optional.of(Message.of("small-zip.kept-host"));
+		}
+		// Half of a pair would leave the second server without files.
 		return (full.shape().platform().installed() && full.advice().settings().value(Standby.CHOICE) == Standby.SERVER)
 				? Optional.of(Message.of("small-zip.two-servers")) : Optional.empty();
 	}

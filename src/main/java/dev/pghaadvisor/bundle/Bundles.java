@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
+import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.text.Message;
 import org.commonmark.ext.heading.anchor.IdGenerator;
@@ -40,9 +41,8 @@ public final class Bundles {
 				"# The advisor compares your edits of answers.yaml with this copy. Leave it as it is.\n"
 						+ AnswersFile.yaml(plan)));
 		documents.forEach((name, bytes) -> more.add(document(name, bytes)));
-		OtherSite.of(plan)
-			.ifPresent((other) -> folder(Cluster.of(other.plan(), components), List.of()).forEach((file) -> more
-				.add(new BundleFile(OtherSite.FOLDER + "/" + file.path(), file.mode(), file.bytes()))));
+		OtherSite.of(plan).ifPresent((other) -> more.addAll(below(OtherSite.FOLDER, other.plan(), components)));
+		KeptServer.of(plan).ifPresent((kept) -> more.addAll(below(KeptServer.FOLDER, kept.interim(), components)));
 		Cluster cluster = Cluster.of(plan, components);
 		return new Bundle(
 				cluster.name() + "-" + plan.shape().design().id() + (cluster.platform().smallZip() ? "-configs" : ""),
@@ -64,6 +64,12 @@ public final class Bundles {
 				Templates.render("bundle/demo_readme", Map.of("cluster", cluster, "differences", differences))));
 		files.add(BundleFile.plain("SHA256SUMS", checksums(files)));
 		return new Bundle("demo-" + plan.shape().design().id(), files);
+	}
+
+	private static List<BundleFile> below(String name, ClusterPlan plan, List<Component> components) {
+		return folder(Cluster.of(plan, components), List.of()).stream()
+			.map((file) -> new BundleFile(name + "/" + file.path(), file.mode(), file.bytes()))
+			.toList();
 	}
 
 	private static List<BundleFile> folder(Cluster cluster, List<BundleFile> more) {
@@ -105,11 +111,19 @@ public final class Bundles {
 				.forEach((name) -> files.add(BundleFile.plain("plays/" + name + ".py", Programs.standalone(name))));
 		}
 		files.add(BundleFile.runnable("writer.py", Programs.standalone("writer")));
-		files.add(page(cluster, "README.md", "readme"));
-		files.add(page(cluster, "INSTALL.md", "guide"));
-		files.add(page(cluster, "CONNECT.md", "connect"));
-		files.add(page(cluster, "OPERATIONS.md", "operations"));
-		files.add(page(cluster, "TROUBLESHOOTING.md", "trouble"));
+		if (KeptServer.awaitedBy(cluster.plan()).isPresent()) {
+			// The guides describe a finished cluster, so they are only in the folder
+			// above.
+			files.removeIf((file) -> file.path().endsWith(".md"));
+			files.add(page(cluster, "README.md", "interim"));
+		}
+		else {
+			files.add(page(cluster, "README.md", "readme"));
+			files.add(page(cluster, "INSTALL.md", "guide"));
+			files.add(page(cluster, "CONNECT.md", "connect"));
+			files.add(page(cluster, "OPERATIONS.md", "operations"));
+			files.add(page(cluster, "TROUBLESHOOTING.md", "trouble"));
+		}
 		files.add(BundleFile.plain("topology.json", new TopologyFile(cluster).json()));
 		cluster.hosts().forEach((host) -> files.addAll(files(host)));
 		return files;

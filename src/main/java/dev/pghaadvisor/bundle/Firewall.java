@@ -31,7 +31,7 @@ public final class Firewall {
 		return Stream
 			.concat(rules.stream()
 				.filter((rule) -> !rule.anywhere() && rule.protocol().equals("tcp"))
-				.map(InboundRule::port), local.stream())
+				.map(InboundRule::port), local.stream().filter((port) -> port > 0))
 			.map(String::valueOf)
 			.distinct()
 			.collect(Collectors.joining(", "));

@@ -3,9 +3,11 @@ package dev.pghaadvisor.component;
 import java.util.List;
 import java.util.Map;
 
+import dev.pghaadvisor.bundle.Cluster;
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostFiles;
 import dev.pghaadvisor.bundle.HostView;
+import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.settings.ImportMethod;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -45,6 +47,14 @@ final class Importing implements Component {
 	@Override
 	public List<String> playbooks() {
 		return List.of("import.yml");
+	}
+
+	/** reshape.yml reads this from the folder that was installed last. */
+	@Override
+	public Map<String, Object> playValues(Cluster cluster) {
+		return KeptServer.awaitedBy(cluster.plan())
+			.map((host) -> Map.<String, Object>of("kept_host", host.name().value()))
+			.orElse(Map.of());
 	}
 
 	@Override

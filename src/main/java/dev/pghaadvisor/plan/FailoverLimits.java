@@ -29,7 +29,23 @@ public final class FailoverLimits {
 	public static final String RELEASE = "edit-config --force -s synchronous_mode=false -s maximum_lag_on_failover="
 			+ LAG + " -s primary_start_timeout=" + RESTART;
 
+	/** Patroni's defaults, which suit a cluster with one member. */
+	private static final Map<String, String> ALONE = Map.of(Synchronous.MODE.id(), "off",
+			PatroniTimers.PRIMARY_START_TIMEOUT.id(), "300", ClusterPlan.MAXIMUM_LAG_ON_FAILOVER.id(), "1048576");
+
 	private FailoverLimits() {
+	}
+
+	/**
+	 * A plan's advice for a smaller cluster, whose commits can't wait for as many
+	 * replicas.
+	 */
+	static Advice withFewerReplicas(ClusterPlan plan, Shape smaller, String because) {
+		Map<String, String> fewer = Map.of();
+		if (plan.synchronous().nodeCount() >= smaller.candidates() && !smaller.equals(plan.shape())) {
+			fewer = smaller.nodes().single() ? ALONE : Map.of(Synchronous.NODE_COUNT.id(), "1");
+		}
+		return plan.advice().overriding(fewer, because);
 	}
 
 	/** The rules see neither the user's own settings nor the hosts' roles. */

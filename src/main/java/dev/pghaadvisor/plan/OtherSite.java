@@ -2,7 +2,6 @@ package dev.pghaadvisor.plan;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -11,8 +10,6 @@ import dev.pghaadvisor.plan.inventory.HostEntry;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.Site;
 import dev.pghaadvisor.plan.network.Ports;
-import dev.pghaadvisor.plan.settings.PatroniTimers;
-import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -36,10 +33,6 @@ public record OtherSite(ClusterPlan own, Shape shape, Inventory inventory) {
 	/** The second cluster's folder in the bundle. */
 	public static final String FOLDER = "second";
 
-	/** Patroni's defaults, which suit a cluster with one member. */
-	private static final Map<String, String> ALONE = Map.of(Synchronous.MODE.id(), "off",
-			PatroniTimers.PRIMARY_START_TIMEOUT.id(), "300", ClusterPlan.MAXIMUM_LAG_ON_FAILOVER.id(), "1048576");
-
 	/** Returns empty unless the bundle has the files of both clusters. */
 	public static Optional<OtherSite> of(ClusterPlan plan) {
 		return Optional.ofNullable(plan.secondSite())
@@ -61,12 +54,9 @@ public record OtherSite(ClusterPlan own, Shape shape, Inventory inventory) {
 	}
 
 	public ClusterPlan plan() {
-		Map<String, String> fewer = Map.of();
-		if (this.own.synchronous().nodeCount() >= this.shape.candidates() && !this.shape.equals(this.own.shape())) {
-			fewer = this.shape.single() ? ALONE : Map.of(Synchronous.NODE_COUNT.id(), "1");
-		}
 		return ClusterPlan.of(
-				this.own.advice().overriding(fewer, "This site has too few replicas for the first site's value."),
+				FailoverLimits.withFewerReplicas(this.own, this.shape,
+						"This site has too few replicas for the first site's value."),
 				this.shape, this.inventory, this.own.parts());
 	}
 

@@ -82,7 +82,7 @@ final class PortMatrix {
 	 */
 	static Set<Integer> local(ClusterPlan plan, Host host) {
 		Set<Integer> local = new TreeSet<>();
-		if (plan.shape().single()) {
+		if (plan.shape().single() || KeptServer.awaitedBy(plan).isPresent()) {
 			plan.flows().stream().filter((flow) -> flow.to().includes(host)).forEach((flow) -> local.add(flow.port()));
 			local.removeAll(open(plan, host));
 		}

@@ -19,14 +19,18 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.text.Message;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The verdict: the user's reason for a design, what it gains and what it costs.
  * docs/simple-or-full.md has the measurements behind its sentences.
  *
  * @param setup the machines, the operating system and PostgreSQL's version
+ * @param existing whether the user's own server can be one of the hosts, or null without
+ * an existing database
  */
-public record Opening(Message title, List<Message> setup, Message reason, Message gain, Message price) {
+public record Opening(Message title, List<Message> setup, Message reason, Message gain, Message price,
+		@Nullable Message existing) {
 
 	private static final int NOTICEABLE_SECONDS = 3;
 
@@ -42,14 +46,16 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 			String kind = OtherSite.of(plan).isPresent() ? "two-servers" : "one-server";
 			return new Opening(Message.of("opening." + (recommendation.keepsRunning() ? "keep." : "build.") + kind),
 					setup(plan), reason, Message.of("gain." + kind), OtherSite.of(plan).isPresent()
-							? Message.of("price.two-servers") : Message.of("price.one-server", cluster.repairHours()));
+							? Message.of("price.two-servers") : Message.of("price.one-server", cluster.repairHours()),
+					ExistingServer.of(plan));
 		}
 		Message title = Message.of("opening." + urging(recommendation) + "." + plan.shape().design().id());
 		OptionalLong saved = saved(cluster, recommendation.explanation().otherDesign());
 		return (plan.shape().design() == Design.FULL)
 				? new Opening(title, setup(plan), reason, fullGain(plan.shape(), deciding, saved),
-						fullPrice(plan, saved))
-				: new Opening(title, setup(plan), reason, simpleGain(plan.shape()), simplePrice(plan.shape(), saved));
+						fullPrice(plan, saved), ExistingServer.of(plan))
+				: new Opening(title, setup(plan), reason, simpleGain(plan.shape()), simplePrice(plan.shape(), saved),
+						ExistingServer.of(plan));
 	}
 
 	private static String urging(Recommendation recommendation) {

@@ -8,6 +8,7 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.bundle.EntryPoint;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.plan.inventory.Hardware;
@@ -36,10 +37,11 @@ final class Steps {
 		boolean own = "own".equals(plan.advice().answers().options().get("backups"));
 		String backups = plan.shape().addOns().backedUp() ? "step.rehearse"
 				: single ? "step.server-backups" : own ? "step.own-backups" : "step.backups";
-		List<Message> steps = new ArrayList<>(List.of(
-				machines(plan), plan.inventory().isExample()
-						? Message.of("step.enter-hosts", Message.of("step.prepare")) : Message.of("step.prepare"),
-				Message.of("step.install")));
+		boolean keeps = KeptServer.of(plan).isPresent();
+		Message prepare = Message.of(keeps ? "step.prepare-interim" : "step.prepare");
+		List<Message> steps = new ArrayList<>(List.of(machines(plan),
+				plan.inventory().isExample() ? Message.of("step.enter-hosts", prepare) : prepare,
+				Message.of(keeps ? "step.install-interim" : "step.install")));
 		if (plan.shape().addOns().s3()) {
 			steps.add(1, Message.of("step.bucket"));
 		}
@@ -63,17 +65,22 @@ final class Steps {
 		ImportMethod method = plan.advice().settings().value(ImportMethod.CHOICE);
 		return (method == ImportMethod.NONE) ? List.of()
 				: List.of(Message.of("step.import-" + method.id(), Rebuild.of(plan).gigabytes(), hours(plan, method)),
-						Message.of("step.cut-over"),
-						Message.of((plan.shape().single() || plan.advice().answers().is("existing-data", "managed"))
-								? "step.keep-old-server" : "step.reuse-old-server"));
+						Message.of("step.cut-over"), oldServer(plan));
+	}
+
+	private static Message oldServer(ClusterPlan plan) {
+		if (KeptServer.of(plan).isPresent()) {
+			return Message.of("step.join-old-server");
+		}
+		return Message.of((plan.shape().single() || plan.advice().answers().is("existing-data", "managed"))
+				? "step.keep-old-server" : "step.reuse-old-server");
 	}
 
 	/** What an import needs, which can change the budget or the downtime. */
 	static List<Message> importConditions(ClusterPlan plan) {
 		ImportMethod method = plan.advice().settings().value(ImportMethod.CHOICE);
-		return (method == ImportMethod.NONE || !plan.shape().platform().installed()) ? List.of()
-				: List.of(Message.of("import.new-hosts"), Message.of("import.conditions-" + method.id(),
-						Rebuild.of(plan).gigabytes(), hours(plan, ImportMethod.LOGICAL)));
+		return (method == ImportMethod.NONE || !plan.shape().platform().installed()) ? List.of() : List.of(Message
+			.of("import.conditions-" + method.id(), Rebuild.of(plan).gigabytes(), hours(plan, ImportMethod.LOGICAL)));
 	}
 
 	/**

@@ -167,7 +167,7 @@ class DocumentsTests {
 				new ClientSettings(List.of(Message.plain(HOSTILE)),
 						List.of(new ClientSettings.Driver(
 								HOSTILE, Message.plain(HOSTILE), HOSTILE, Message.plain(HOSTILE)))),
-				new Opening(text, List.of(text), text, text, text),
+				new Opening(text, List.of(text), text, text, text, text),
 				new DesignReasons(List.of(new DesignReasons.Topic(HOSTILE, HOSTILE, List.of(),
 						List.of(new Said(text, true)), List.of(text), List.of(), "either", true)), text, true, HOSTILE),
 				new Drawing(List.of(machine), text, true, text));

@@ -115,6 +115,13 @@ public final class InventoryFields {
 		.inLines()
 		.readBy(InventoryReader::readDatabaseRoles);
 
+	public static final InventoryField<HostName> KEPT_HOST = computed("keptHost",
+			FieldType.text(HostName::parse, HostName.VALID), (reader) -> null)
+		.in(Group.MAIN, Messages.text("field.kept-host"), Messages.text("field.kept-host.hint"))
+		.described("The name of the database host that is your existing server, if you answered existing-data=same",
+				"pg1")
+		.derived();
+
 	public static final InventoryField<List<ImportedRole>> IMPORTED_ROLES = ofCluster("importedRoles",
 			FieldType.<ImportedRole>lines(), List.of())
 		.in(Group.MAIN, "Imported roles",

@@ -28,7 +28,9 @@ import dev.pghaadvisor.rules.Settings;
 public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placement placement, AddOns addOns) {
 
 	public Shape {
-		if (nodes.single() != (entry == ClientAccess.DIRECT)) {
+		// One database host with witnesses has an entry point, because a second will
+		// join.
+		if ((entry == ClientAccess.DIRECT) ? !nodes.single() : nodes.hosts() == 1) {
 			throw new IllegalArgumentException("The entry point " + entry.id() + " does not suit " + nodes.id());
 		}
 	}
@@ -119,7 +121,7 @@ public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placemen
 
 	/** Returns whether this is one server, which can't fail over. */
 	public boolean single() {
-		return this.nodes.single();
+		return this.entry == ClientAccess.DIRECT;
 	}
 
 	public Design design() {

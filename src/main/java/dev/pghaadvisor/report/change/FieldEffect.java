@@ -16,8 +16,8 @@ import dev.pghaadvisor.text.Message;
 public final class FieldEffect {
 
 	/** Questions declare their effect in the rule files. */
-	private static final Map<ChangeEffect, Set<String>> FIELDS = Map.of(ChangeEffect.ADVICE,
-			Set.of("databaseSizeGb", "backupLinkMbit", "probeIntervalSeconds", "probeThreshold", "site", "unusedHosts"),
+	private static final Map<ChangeEffect, Set<String>> FIELDS = Map.of(ChangeEffect.ADVICE, Set.of("databaseSizeGb",
+			"backupLinkMbit", "probeIntervalSeconds", "probeThreshold", "site", "unusedHosts", "keptHost"),
 			ChangeEffect.SSH,
 			Set.of("sshAddress", "sshPort", "sshUser", "backupHostSshAddress", "backupHostSshPort",
 					"backupHostSshUser"),

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
@@ -122,6 +123,10 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		if (field.id().matches("(backup|s3).*")
 				|| field == InventoryFields.MONITORING_CIDRS && plan.shape().platform().installed()) {
 			return true;
+		}
+		if (field == InventoryFields.KEPT_HOST) {
+			// A refused name stays in view, so that the user can clear it.
+			return KeptServer.obstacle(plan).isEmpty() || !sheet.text(field.id()).isBlank();
 		}
 		Set<Role> roles = plan.hosts().stream().flatMap((host) -> host.roles().stream()).collect(Collectors.toSet());
 		return (field.isDerived() || plan.inventory().values().containsKey(field))

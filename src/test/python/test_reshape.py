@@ -28,7 +28,7 @@ def topology(layout):
     return {"cluster": "main", "vip": {}, "hosts": hosts, **design}
 
 
-def plan(before, after, dead=(), fresh=(), gone="", replaced="", running=None):
+def plan(before, after, dead=(), fresh=(), gone="", replaced="", running=None, seen=None):
     former, new, live = topology(before), topology(after), topology(running or before)["hosts"]
     members = [
         {"Host": host["address"], "Role": "Leader" if host["name"] == "h1" else "Replica", "State": "running"}
@@ -41,9 +41,31 @@ def plan(before, after, dead=(), fresh=(), gone="", replaced="", running=None):
         facts = {"data": True, "members": members} if "postgresql" in host["roles"] else {}
         facts |= {"etcd_data": True, "etcd_members": voters} if "etcd" in host["roles"] else {}
         facts["haproxy"] = "haproxy" in host["roles"]
+        facts |= (seen or {}).get(host["name"], {})
         alias = host["name"] if host["name"] in surveys else f"former-{host['name']}"
         surveys[alias] = "" if host["name"] in dead else json.dumps({} if host["name"] in fresh else facts)
+    if seen:
+        former["kept_host"], new["postgresql"] = "h3", {"data_dir": "/data"}
     return Plan(former, new, {"hosts": surveys, "gone": gone, "replaced": replaced}).result()
+
+
+class KeptServerTests(unittest.TestCase):
+    def join(self, phase="done", **kept):
+        return plan("de de e", "de de de", seen={"h1": {"import": phase, "bytes": 100 << 20}, "h3": kept})
+
+    def test_it_joins_after_the_cutover(self):
+        self.assertIn("h3 is installed and copies", " ".join(self.join(free=120 << 20)["preview"]))
+
+    def test_it_waits_for_a_finished_cutover(self):
+        for phase in (None, "following", "open", "reverted"):
+            self.assertRaisesRegex(Refusal, "only join after the cutover", self.join, phase, free=1 << 40)
+
+    def test_it_needs_room_unless_the_copy_has_begun(self):
+        self.assertRaisesRegex(Refusal, "119 MB free, but a second copy needs 120 MB", self.join, free=119 << 20)
+        self.assertEqual(self.join(free=0, data=True)["stop"], {})
+
+    def test_its_own_files_are_never_overwritten(self):
+        self.assertRaisesRegex(Refusal, "/data on h3 has files", self.join, free=1 << 40, data=True, foreign_data=True)
 
 
 class PlanTests(unittest.TestCase):

@@ -74,12 +74,13 @@ cd "$(dirname "$0")"
 command -v openssl >/dev/null 2>&1 || die "openssl is not installed"
 [ -z "$(find . -prune -perm -0002)" ] ||
 	die "this folder is world-writable, so ${playbooks ? "Ansible would ignore its ansible.cfg" : "others could replace its secrets"}: move the folder to your home directory"
+
 @if(KeptServer.of(cluster.plan()).isPresent())
 # New secrets wouldn't match those of the interim cluster.
 [ -n "$old" ] || [ -e secrets/replication ] ||
 	die "these files keep your existing server, so start in ${KeptServer.FOLDER}/: see 'Keep your server' in IMPORT.md. After the cutover, run sh prepare.sh --from ${KeptServer.FOLDER} here"
-@endif
 
+@endif
 if [ -n "$old" ]; then
 	[ -d "$old/secrets" ] || die "$old has no secrets folder: specify the folder of the bundle that you installed"
 	for name in ${cluster.secretNames()}; do

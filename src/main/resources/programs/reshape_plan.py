@@ -169,7 +169,7 @@ class Plan:
         if kept is None or not kept.gets("postgresql"):
             return
         if not any(host.saw("import") == "done" for host in self.hosts):
-            raise Refusal(f"{kept.name} can only join after the cutover. See 'Keep your server' in IMPORT.md.")
+            raise Refusal(f"{kept.name} can only join after the cutover. Finish the import in interim/ first.")
         if kept.saw("foreign_data"):
             folder = self.new["postgresql"]["data_dir"]
             raise Refusal(f"{folder} on {kept.name} has files that Patroni would overwrite. Move them elsewhere.")

@@ -8,6 +8,7 @@ import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.OwnSetting;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.text.Messages;
@@ -42,7 +43,11 @@ public final class FailoverLimits {
 	 */
 	static Advice withFewerReplicas(ClusterPlan plan, Shape smaller, String because) {
 		Map<String, String> fewer = Map.of();
-		if (plan.synchronous().nodeCount() >= smaller.candidates() && !smaller.equals(plan.shape())) {
+		int count = plan.synchronous().nodeCount();
+		// If both replicas had to confirm, the loss of either would stall commits.
+		boolean both = count == 2 && smaller.nodes().databases() == 3
+				&& plan.advice().answers().get(HostFailures.CHOICE) == HostFailures.ONE;
+		if ((count >= smaller.candidates() || both) && !smaller.equals(plan.shape())) {
 			fewer = smaller.nodes().single() ? ALONE : Map.of(Synchronous.NODE_COUNT.id(), "1");
 		}
 		return plan.advice().overriding(fewer, because);

@@ -113,7 +113,9 @@ class ManualTests {
 	/** Every persona's bundle, and the variants that have other playbooks or sections. */
 	static Stream<Named<Bundle>> bundles() {
 		return Stream.concat(Stream.of(Persona.values()).map((persona) -> bundle(persona, Map.of())),
-				Stream.of(bundle(Persona.WIKI, Map.of("existing-data", "other")),
+				Stream.of(bundle(Persona.WIKI, Map.of("existing-data", "other")), Named.of("a kept server",
+						Components.bundle(Persona.WIKI.plan(Map.of("existing-data", "same"), Map.of("keptHost", "pg1")),
+								Map.of())),
 						bundle(Persona.MONITORING, Map.of("sites", "two", "rpo", "seconds")),
 						bundle(Persona.WIKI, Map.of("sites", "distant", "existing-data", "other")),
 						bundle(Persona.MONITORING,

@@ -169,6 +169,7 @@ class TranslationTests {
 			.toList());
 		pages.addAll(List.of("/advice?derive=all", "/advice/hosts?derive=all&sites=two",
 				"/advice/hosts?network=aws&existing-data=not-sure&extensions=preloaded", "/advice/hosts?hosts=two",
+				"/advice?derive=all&existing-data=same&hosts=two", "/advice/hosts?derive=all&existing-data=same",
 				"/advice/demo?pooler=session", "/compare?a=hosts%3Done&b=derive%3Dall%26sites%3Dtwo"));
 		return pages;
 	}

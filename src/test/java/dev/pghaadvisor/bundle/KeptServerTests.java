@@ -1,0 +1,109 @@
+package dev.pghaadvisor.bundle;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Host;
+import dev.pghaadvisor.plan.KeptServer;
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
+import dev.pghaadvisor.plan.shape.BundleKind;
+import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.report.ReportWriter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static dev.pghaadvisor.advice.Recommendations.ADVISOR;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/** An existing server becomes one of the database hosts. */
+class KeptServerTests {
+
+	private static Recommendation consult(String answers, String kept) {
+		return ADVISOR.consult(Recommendations.answers("derive=all&existing-data=same&" + answers),
+				Map.of("keptHost", kept));
+	}
+
+	private static String firstScreen(Recommendation recommendation) {
+		return String.valueOf(new ReportWriter(ADVISOR).view(recommendation).opening().existing());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "hosts=two", "hosts=two&rpo=zero", "criticality=internal&pooler=transaction",
+			"criticality=internal&hosts=two-and-witness&backups=s3", "host-failures=two", "sites=two-and-witness",
+			"sites=three", "reporting=replica", "network=aws", "hosts=two&network=other-cloud", "network=routed",
+			"platform=debian-12&encryption=plain", "hosts=two&workload=large" })
+	void anyDatabaseHostOnlyVotesAtFirstAndTheResultEqualsANewCluster(String answers) {
+		ClusterPlan fresh = consult(answers, "").plan();
+		Map<String, String> expected = Components.hostTexts(fresh);
+		assertThat(fresh.with(Role.POSTGRESQL)).filteredOn((host) -> host.has(Role.ETCD))
+			.isNotEmpty()
+			.allSatisfy((host) -> {
+				ClusterPlan plan = consult(answers, host.name().value()).plan();
+				ClusterPlan interim = KeptServer.of(plan).orElseThrow().interim();
+				assertThat(Components.hostTexts(plan)).isEqualTo(expected);
+				assertThat(interim.allHosts()).containsExactlyElementsOf(plan.allHosts()
+					.stream()
+					.map((one) -> one.equals(host) ? new Host(one.name(), one.address(), Set.of(Role.ETCD)) : one)
+					.toList());
+				assertThat(interim.write().port()).isEqualTo(plan.write().port());
+				assertThat(interim.synchronous().nodeCount()).isLessThan(interim.shape().candidates());
+				Bundle bundle = Components.bundle(plan, Map.of());
+				assertThat(bundle.file("interim/topology.json").text())
+					.contains("\"kept_host\" : \"" + host.name() + "\"");
+				assertThat(bundle.file("interim/hosts/" + host.name() + "/etc/pg-ha/firewall.nft").text())
+					.doesNotContain("5432");
+			});
+	}
+
+	@Test
+	void theGuideHasAWayBackForEachStep() {
+		String guide = Components.bundle(consult("hosts=two", "pg2").plan(), Map.of()).file("IMPORT.md").text();
+		assertThat(Stream.of(guide.split("### Step ")).skip(1)).hasSize(6)
+			.allMatch((step) -> step.contains("**Way back:**"));
+		assertThat(guide).contains("pg1 has the only current copy", "The old address only seems to work",
+				"host=192.0.2.12 ");
+	}
+
+	@Test
+	void theFirstScreenCountsTheNewMachines() {
+		assertThat(firstScreen(consult("", ""))).contains("You can keep", "only 3 machines are new", "Debian 13")
+			.doesNotContain("one current copy");
+		assertThat(firstScreen(consult("hosts=two", "pg2"))).contains("pg2 stays", "only 2 machines are new",
+				"only one current copy");
+		assertThat(firstScreen(consult("existing-data=none", ""))).isEqualTo("null");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "platform=rhel-9, only the playbooks", "existing-data=managed, a managed service",
+			"existing-data=other, OS release", "hosts=one, automatic failover", "sites=distant, second site",
+			"layers=separate, also run etcd" })
+	void elsewhereAllHostsAreNewAndAMarkIsRefused(String answers, String reason) {
+		assertThat(firstScreen(consult(answers, ""))).startsWith("All hosts must be new").contains(reason);
+		assertThatExceptionOfType(InvalidInventoryException.class).isThrownBy(() -> consult(answers, "pg1"))
+			.satisfies((refusal) -> assertThat(refusal.errors().get(0).message()).contains(reason));
+	}
+
+	@Test
+	void theSmallZipKeepsNoServer() {
+		assertThat(firstScreen(ADVISOR.withFiles(consult("", ""), BundleKind.CONFIGS)))
+			.startsWith("All hosts must be new");
+		assertThat(SmallZip.of(consult("", "pg1")).refusal().english()).contains("all hosts must be new");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "witness1", "pg9" })
+	void anotherNameGetsTheHostsToChooseFrom(String name) {
+		assertThatExceptionOfType(InvalidInventoryException.class).isThrownBy(() -> consult("hosts=two", name))
+			.satisfies((refusal) -> assertThat(refusal.errors().get(0).valid()).containsExactly("pg1", "pg2"));
+	}
+
+}

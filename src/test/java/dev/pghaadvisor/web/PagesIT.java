@@ -49,6 +49,8 @@ class PagesIT extends BrowserTest {
 		pages.put("questions-changed", at("/advisor").andThen((page) -> {
 			page.check("#rpo-zero");
 			page.locator("#changed .asked").waitFor();
+			// Axe faults any input that happens to be scrolled half under the topics.
+			page.evaluate("scrollTo(0, 0)");
 		}));
 		pages.put("replaced", at("/advisor?workload=huge&colour=blue"));
 		pages.put("advice-default", at("/advice").andThen(PagesIT::openDetails));

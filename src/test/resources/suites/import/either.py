@@ -18,4 +18,4 @@ def either(options):
 
 
 psycopg2.connect = either
-runpy.run_path(os.path.expanduser("~/counting.py"))
+runpy.run_path(os.path.expanduser("~/counting.py"), run_name="__main__")

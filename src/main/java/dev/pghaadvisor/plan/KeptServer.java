@@ -7,6 +7,7 @@ import java.util.Set;
 
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.settings.ImportMethod;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Nodes;
@@ -81,15 +82,21 @@ public record KeptServer(ClusterPlan plan, Host host) {
 	 * @throws InvalidInventoryException if the marked host can't be kept
 	 */
 	public static void check(ClusterPlan plan) {
-		if (plan.inventory().find(InventoryFields.KEPT_HOST).isEmpty() || of(plan).isPresent()) {
+		Optional<HostName> name = plan.inventory().find(InventoryFields.KEPT_HOST);
+		if (name.isEmpty() || of(plan).isPresent()) {
 			return;
 		}
 		List<String> names = plan.hosts().stream().filter(KeptServer::fits).map((one) -> one.name().value()).toList();
-		String field = InventoryFields.KEPT_HOST.id();
-		throw new InvalidInventoryException(List.of(obstacle(plan)
-			.map((reason) -> new InputError(field, Messages.text("field.kept-host.refused", reason.english()),
-					List.of(Messages.text("field.kept-host.nothing"))))
-			.orElseGet(() -> new InputError(field, Messages.text("field.kept-host.unfit"), names))));
+		throw obstacle(plan)
+			.map((reason) -> refusal(Messages.text("field.kept-host.refused", reason.english()),
+					Messages.text("field.kept-host.nothing")))
+			.orElseGet(() -> refusal(Messages.text("field.kept-host.unfit", name.get().value()),
+					"one of " + String.join(", ", names)));
+	}
+
+	private static InvalidInventoryException refusal(String message, String valid) {
+		return new InvalidInventoryException(
+				List.of(new InputError(InventoryFields.KEPT_HOST.id(), message, List.of(valid))));
 	}
 
 	/** The same cluster, in which this server runs nothing but etcd. */

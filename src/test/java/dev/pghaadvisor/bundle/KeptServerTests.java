@@ -103,7 +103,7 @@ class KeptServerTests {
 	@ValueSource(strings = { "witness1", "pg9" })
 	void anotherNameGetsTheHostsToChooseFrom(String name) {
 		assertThatExceptionOfType(InvalidInventoryException.class).isThrownBy(() -> consult("hosts=two", name))
-			.satisfies((refusal) -> assertThat(refusal.errors().get(0).valid()).containsExactly("pg1", "pg2"));
+			.satisfies((refusal) -> assertThat(refusal.errors().get(0).valid()).containsExactly("one of pg1, pg2"));
 	}
 
 }

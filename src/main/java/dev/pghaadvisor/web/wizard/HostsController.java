@@ -1,11 +1,15 @@
 package dev.pghaadvisor.web.wizard;
 
+import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.plan.shape.BundleKind;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.files.Downloads;
 import dev.pghaadvisor.web.files.FileLinks;
 import dev.pghaadvisor.web.files.FilesPage;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.GivenAnswers;
+import dev.pghaadvisor.web.server.FilesParameter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
@@ -72,7 +76,11 @@ class HostsController {
 		Draft draft = this.drafts.ofForm(form);
 		// The demo has its own addresses, so the form can be incomplete.
 		boolean demo = Downloads.asksForDemo(request) && draft.given().replaced().isEmpty();
-		return (demo || hasFiles(draft)) ? this.downloads.zip(draft.recommendation(), request)
+		// Without a script, the small zip's button is still there after a server is
+		// marked.
+		boolean refused = FilesParameter.of(request) == BundleKind.CONFIGS
+				&& !SmallZip.of(draft.recommendation()).refusal().equals(Message.NONE);
+		return (demo || hasFiles(draft) && !refused) ? this.downloads.zip(draft.recommendation(), request)
 				: this.page.refuse(draft, model, response);
 	}
 

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.web.files;
 
+import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -76,6 +77,15 @@ class SmallZipRoutesTests {
 		assertThat(this.mvc.get().uri("/advice/bundle.zip?hosts=two&files=configs")).hasStatus(404);
 		assertThat(this.mvc.get().uri("/r/" + created(request).path("token").asString() + "/bundle.zip?files=configs"))
 			.hasStatus(404);
+	}
+
+	@Test
+	void aKeptServerReturnsToTheFormWithTheReason() {
+		assertThat(Forms.post(this.mvc, "/advice/bundle.zip", "existing-data", "same", "keptHost", "pg1", "files",
+				"configs"))
+			.hasStatus(400)
+			.bodyText()
+			.contains("Only the full bundle can keep", "name=\"keptHost\" value=\"pg1\"");
 	}
 
 	@Test

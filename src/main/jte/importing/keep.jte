@@ -80,7 +80,7 @@ On ${kept}, as root:
 
 ${kept} copies the database into `${cluster.dataDir()}` while clients keep writing. The playbook refuses before a finished cutover, while the old PostgreSQL runs, and without room for the copy. After an interruption, run it again. Don't replace a host between steps 3 and 6, because the cutover's record would go with it.
 
-The cluster now equals a new one with your answers, so use only this folder from here on. At your next change, remove `keptHost` from `answers.yaml`, regenerate the files, and delete `${KeptServer.FOLDER}/`, which has a copy of the secrets. Delete `${home}/main` yourself once you have tested a restore.
+The cluster now equals a new one with your answers, so use only this folder from here on. At your next change, remove `keptHost` from `answers.yaml`, regenerate the files, and delete `${KeptServer.FOLDER}/`, which has a copy of the secrets. Delete `${home}/main` yourself once you have tested a restore and no longer need the way back.
 
 **Way back:** `stage=back` no longer works. To return to one server with all writes, stop the applications and run `ansible-playbook switchover.yml -e to=${kept}`. Then stop the cluster on ${others}, and **on ${kept} last:**
 

@@ -6,7 +6,10 @@ export LC_ALL=C
 refuse() { echo "Keepalived on ${host.name()} $1"; exit 1; }
 
 pid=$(systemctl show -p MainPID --value keepalived.service)
-[ "$pid" != 0 ] || refuse "doesn't run. See systemctl status keepalived there."
+# While Keepalived is starting, the signal below would kill it.
+if [ "$pid" = 0 ] || ! systemctl is-active --quiet keepalived.service; then
+	refuse "doesn't run. See systemctl status keepalived there."
+fi
 restart="On ${host.name()}, run: systemctl restart keepalived"
 
 # SIGUSR1 has Keepalived write its state into its own /tmp (keepalived(8)). The interfaces come last.

@@ -32,8 +32,8 @@ spring:
       file-size-threshold: 2200KB
   mvc:
     # With /**, Spring would search the jar for every link on a page, trying to add a version to
-    # the URL.
-    static-path-pattern: "/{kind:css|js}/**"
+    # the URL. Links only get that version if the folder's pattern has a "?" or "*" (AntPathMatcher).
+    static-path-pattern: "/{kind:(?:css|js)}/**"
   thymeleaf:
     enable-spring-el-compiler: true
     # Don't send a partial page if rendering fails.

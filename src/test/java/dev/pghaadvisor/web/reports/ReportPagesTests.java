@@ -310,7 +310,7 @@ class ReportPagesTests {
 	void showsTheCopyLinkButtonOnlyWithJavaScript() {
 		String path = Forms.create(this.mvc).getResponse().getHeader(HttpHeaders.LOCATION);
 		assertThat(this.mvc.get().uri(path)).bodyText()
-			.contains("<span id=\"copy\" data-copy=\"#link\"></span>", "/js/copy.js");
+			.contains("<span id=\"copy\" data-copy=\"#link\"></span>", "/js/copy-");
 	}
 
 }

@@ -1,5 +1,8 @@
 package dev.pghaadvisor.web.server;
 
+import java.io.IOException;
+import java.util.regex.Pattern;
+
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +25,17 @@ class CacheControlTests {
 			.hasHeader(HttpHeaders.CACHE_CONTROL, "no-cache, private");
 		assertThat(this.mvc.get().uri("/advisor")).doesNotContainHeader(HttpHeaders.ETAG)
 			.hasHeader(HttpHeaders.CACHE_CONTROL, "no-cache, private");
+	}
+
+	@Test
+	void everyStylesheetAndScriptThatIsCachedForAYearHasItsVersionInItsAddress() throws IOException {
+		String page = this.mvc.get().uri("/advisor").exchange().getResponse().getContentAsString();
+		assertThat(Pattern.compile("\"(/(css|js)/[^\"]*)").matcher(page).results().map((link) -> link.group(1)))
+			.isNotEmpty()
+			.allSatisfy((address) -> {
+				assertThat(address).containsPattern("-\\p{XDigit}{32}[.]");
+				assertThat(this.mvc.get().uri(address)).hasStatusOk().hasHeader(HttpHeaders.CACHE_CONTROL, "max-age=31536000");
+			});
 	}
 
 	@Test

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Exhaustive
 class DraftIT extends BrowserTest {
 
-	private static final String CLUSTER = "#verdict, .answer .drawing, .answer .tiles, #requirements summary";
+	private static final String CLUSTER = "#verdict, .answer .drawing, .answer .tiles, #requirements summary, #needs";
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4 })
@@ -60,7 +60,7 @@ class DraftIT extends BrowserTest {
 
 		create(page);
 		page.waitForURL("**/r/*");
-		assertThat(page.locator(CLUSTER).allTextContents()).isEqualTo(shown);
+		assertThat(page.locator(CLUSTER).allTextContents()).containsExactlyInAnyOrderElementsOf(shown);
 		assertThat(page.request().get(page.url() + "/files/SHA256SUMS").text()).isEqualTo(full.get("SHA256SUMS"));
 	}
 
@@ -125,7 +125,7 @@ class DraftIT extends BrowserTest {
 
 	private static void takeTheSimpleDesign(Page page) {
 		page.click("#machines");
-		page.click("#other-design .fix");
+		page.click("#either .link, #other-design .fix");
 	}
 
 	private static void startFromAReport(Page page) {

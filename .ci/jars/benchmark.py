@@ -15,7 +15,8 @@ from pathlib import Path
 
 from server import Answers, Request, Server, serving
 
-ANSWERS_FILE = Path(__file__).parents[2] / "src/test/resources/goldens/debian-13-simple-3/answers.yaml"
+# Every release can read this file.
+ANSWERS_FILE = Path(__file__).parents[2] / "src/test/resources/stored/answers-first-release.yaml"
 MEMORY = ["-XX:MaxRAM=512m"]
 UNMET = {"rto": "30s", "availability": "99.999", "rpo": "zero"}
 KINDS: Mapping[str, Callable[[Answers, Answers], Request]] = {

@@ -30,7 +30,7 @@ final class SheetDrawing {
 					machines.add(
 							machine(row.value("name"), site.hostName(index), row.value("address"),
 									(!site.isSecond() && index == witness)
-											? List.of(Role.ETCD.id(), Role.PGBACKREST.id()) : row.roleIds(),
+											? List.of(Role.ETCD.id(), Role.PGBACKREST.id()) : roles(row, shape),
 									site.isSecond() ? ReportView.Machine.STANDBY : ""));
 				}
 			}
@@ -44,6 +44,15 @@ final class SheetDrawing {
 		}
 		String vip = sheet.text("vip").strip().split("/", 2)[0];
 		return Drawing.of(machines, Drawing.entry(shape.entry().id(), Ipv4Address.isOne(vip) ? vip : ""));
+	}
+
+	/** The pooler has no box to tick, because it runs beside every database. */
+	private static List<String> roles(HostRow row, Shape shape) {
+		List<String> roles = new ArrayList<>(row.roleIds());
+		if (shape.addOns().pooled() && roles.contains(Role.POSTGRESQL.id())) {
+			roles.add(Role.PGBOUNCER.id());
+		}
+		return roles;
 	}
 
 	private static ReportView.Machine machine(String name, String otherwise, String address, List<String> roles,

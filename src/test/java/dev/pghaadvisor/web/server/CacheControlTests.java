@@ -34,7 +34,8 @@ class CacheControlTests {
 			.isNotEmpty()
 			.allSatisfy((address) -> {
 				assertThat(address).containsPattern("-\\p{XDigit}{32}[.]");
-				assertThat(this.mvc.get().uri(address)).hasStatusOk().hasHeader(HttpHeaders.CACHE_CONTROL, "max-age=31536000");
+				assertThat(this.mvc.get().uri(address)).hasStatusOk()
+					.hasHeader(HttpHeaders.CACHE_CONTROL, "max-age=31536000");
 			});
 	}
 

@@ -48,6 +48,14 @@ class AdvicePageTests {
 	}
 
 	@Test
+	void everyStepDrawsThePooler() {
+		for (String step : List.of("/advisor", "/advice", "/advice/hosts")) {
+			assertThat(this.mvc.get().uri(step + "?pooler=session")).bodyText()
+				.contains("PgBouncer pools on port 6000");
+		}
+	}
+
+	@Test
 	void eachTopicLinksToItsQuestionsWithTheSameAnswers() {
 		assertThat(this.mvc.get().uri("/advice?rpo=zero&derive=all&databaseSizeGb=70")).bodyText()
 			.containsPattern("href=\"/advisor[?](?=[^\"]*rpo=zero)(?=[^\"]*databaseSizeGb=70)[^\"]*#topic-sla\"");

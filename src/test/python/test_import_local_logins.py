@@ -1,7 +1,8 @@
 """Tests which local logins of a kept server the check prints."""
 
-import unittest
 from unittest import mock
+
+from support import HostTest
 
 from pg_ha import import_local_logins
 
@@ -11,7 +12,7 @@ def rule(number, kind, user, method, options=None):
     return {"line_number": number, "type": kind, "auth_method": method, "options": options, **names}
 
 
-class LocalLoginTests(unittest.TestCase):
+class LocalLoginTests(HostTest):
     def remarks(self, theirs, ours):
         source, cluster = (mock.Mock(**{"ask.return_value": rules}) for rules in (theirs, ours))
         with mock.patch.object(import_local_logins, "config") as config:

@@ -36,6 +36,10 @@ public class Downloads {
 		return FilesParameter.of(request) == BundleKind.DEMO;
 	}
 
+	public static boolean asksForSmallZip(HttpServletRequest request) {
+		return FilesParameter.of(request) == BundleKind.CONFIGS;
+	}
+
 	/** The kind of zip that the request asks for. */
 	public ResponseEntity<byte[]> zip(Recommendation full, HttpServletRequest request) {
 		Recommendation recommendation;

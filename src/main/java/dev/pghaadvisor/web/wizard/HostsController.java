@@ -1,7 +1,6 @@
 package dev.pghaadvisor.web.wizard;
 
 import dev.pghaadvisor.advice.SmallZip;
-import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.files.Downloads;
 import dev.pghaadvisor.web.files.FileLinks;
@@ -9,7 +8,6 @@ import dev.pghaadvisor.web.files.FilesPage;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.GivenAnswers;
-import dev.pghaadvisor.web.server.FilesParameter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
@@ -78,7 +76,7 @@ class HostsController {
 		boolean demo = Downloads.asksForDemo(request) && draft.given().replaced().isEmpty();
 		// Without a script, the small zip's button is still there after a server is
 		// marked.
-		boolean refused = FilesParameter.of(request) == BundleKind.CONFIGS
+		boolean refused = Downloads.asksForSmallZip(request)
 				&& !SmallZip.of(draft.recommendation()).refusal().equals(Message.NONE);
 		return (demo || hasFiles(draft) && !refused) ? this.downloads.zip(draft.recommendation(), request)
 				: this.page.refuse(draft, model, response);

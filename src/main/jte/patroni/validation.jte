@@ -7,7 +7,7 @@ complaints=$(/usr/bin/patroni --validate-config "$1" 2>&1 | grep -v \
 complaints=$(/usr/bin/patroni --validate-config --ignore-listen-port "$1" 2>&1 | grep -v "^${host.etcdV2() ? "etcd" : "etcd3"}[.]hosts[.].* is not reachable$")
 @endif
 @if(host.plan().synchronous().quorum())
-# Patroni accepts the value quorum, but the validator of 4.0.7 doesn't (patroni, validator.py, schema).
+# Patroni accepts the value quorum, but the validator of 4.0.7 doesn't (see its schema for synchronous_mode).
 complaints=$(echo "$complaints" | grep -vxF 'bootstrap.dcs.synchronous_mode quorum is not a boolean')
 @endif
 if [ -n "$complaints" ]; then

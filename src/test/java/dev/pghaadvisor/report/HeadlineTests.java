@@ -68,7 +68,7 @@ class HeadlineTests {
 		planned().filter((one) -> !Forecasts.leaderFailure(one.forecasts()).unbounded()).forEach((one) -> {
 			ReportView view = view(one);
 			ReportView.Tile tile = tile(view, "Write outage");
-			long bound = number(tile.note(), "At most (\\d+) s");
+			long bound = number(tile.note(), "The worst case is (\\d+) s");
 			long queries = one.advice().answers().option("read-scaling").equals("none") ? 0
 					: number(one.plan().postgres().value("max_standby_streaming_delay"), "(\\d+)");
 			assertThat((double) bound).isGreaterThanOrEqualTo(Forecasts.leaderFailure(one.forecasts()).worst()
@@ -76,7 +76,8 @@ class HeadlineTests {
 			int limit = Shortfalls.allowedOutage(one.advice().answers());
 			boolean kept = bound <= limit;
 			boolean scored = kept || one.advice().answers().isAsked("rto");
-			assertThat(tile.wish().contains("Limit: " + limit + " s")).isEqualTo(scored);
+			assertThat(tile.wish().startsWith("You allow " + ((limit > 60) ? limit / 60 + " minutes" : limit + " s")))
+				.isEqualTo(one.advice().answers().isAsked("rto"));
 			assertThat(tile.kept()).isEqualTo(scored ? kept : null);
 			assertThat(rules(one).contains("rto-not-met")).isEqualTo(scored && !kept);
 			assertThat(one.summary().outage()).startsWith(bound + "\u00a0");
@@ -94,8 +95,8 @@ class HeadlineTests {
 				ReportView.Tile tile = tile(view(one), "Data loss if the leader");
 				assertThat(number(tile.note(), "(\\d+) MB") * 1024 * 1024)
 					.isGreaterThanOrEqualTo(one.plan().maximumLagOnFailover());
-				assertThat(tile.kept())
-					.isEqualTo(number(tile.note(), "At most (\\d+) s") <= number(tile.wish(), "Limit: (\\d+) s"));
+				assertThat(tile.kept()).isEqualTo(
+						number(tile.note(), "At most (\\d+) s") <= Shortfalls.allowedLoss(one.advice().answers()));
 			});
 	}
 
@@ -103,7 +104,7 @@ class HeadlineTests {
 	void availabilityIsCoarseAndNamesWhatItExcludes() {
 		planned().map((one) -> tile(view(one), "Estimated availability")).forEach((tile) -> {
 			assertThat(tile.value()).matches("(\\d+([.]\\d)?|99[.]95|99[.]99|99[.]999)%");
-			assertThat(tile.wish()).contains("Excludes site and network outages.");
+			assertThat(tile.wish()).contains("no site or network outage");
 		});
 	}
 
@@ -185,7 +186,8 @@ class HeadlineTests {
 		ReportView view = WRITER.view(ADVISOR.consult(Map.of("criticality", "revenue", "hosts", "three"), Map.of()));
 		assertThat(view.comparison()).extracting(ReportView.Contrast::about)
 			.containsExactly("Write outage if the leader's host fails", "A query that waits for a dead leader",
-					"Reading from replicas", "Another host dies", "Planned switchover", "To operate");
+					"Reading from replicas", "Another host dies", "Planned switchover", "Every query",
+					"Logs and pg_hba.conf", "To operate");
 		assertThat(view.comparison()).allSatisfy((row) -> assertThat(row.cells()).hasSize(2));
 		assertThat(view.sides()).allSatisfy((side) -> assertThat(side.doesNotSurvive())
 			.anyMatch((failure) -> failure.equals("Two database hosts failing together")));
@@ -205,8 +207,9 @@ class HeadlineTests {
 		ADVISOR.ruleBook().presets().forEach((preset) -> {
 			Map<String, byte[]> documents = WRITER.documents(ADVISOR.consult(preset.answers(), Map.of()));
 			assertThat(new String(documents.get("report.md"), StandardCharsets.UTF_8))
-				.containsSubsequence("# Build", "A single server would stay down", "HAProxy.**", "    Applications",
-						"## What to order", "## Main risks", "## With and without HAProxy", "## Next steps")
+				.containsSubsequence("# High availability", "HAProxy\n", "A single server would stay down",
+						"    Applications", "## Why this design", "| You need | You get |", "## What to order",
+						"## Main risks", "## With and without HAProxy", "## Next steps")
 				.doesNotContain("## Settings");
 			assertThat(new String(documents.get("report-details.md"), StandardCharsets.UTF_8))
 				.containsSubsequence("## Machines", "Example address", "## Ports", "## Settings");

@@ -83,7 +83,7 @@ class OneFolderTests {
 
 		edit("inventory:", "inventory:\n  postgresqlSettings: { work_mem: 9MB }");
 		assertThat(run("bundle", "-o", this.folder)).isZero();
-		assertThat(this.printed).contains("Change work_mem", "systemctl reload patroni")
+		assertThat(this.printed).contains("Change work_mem", "install.sh apply /etc/patroni/config.yml")
 			.doesNotContain("ansible-playbook");
 		assertThat(this.folder.resolve("site.yml")).doesNotExist();
 		assertThat(run("bundle", "-o", this.folder, "--files", "full")).isOne();

@@ -23,7 +23,9 @@
   // any, or '' for a fresh start.
   const takeWay = () => {
     const way = stored('way');
-    store('way', '');
+    if (way) {
+      store('way', '');
+    }
     return way;
   };
   const way = takeWay();

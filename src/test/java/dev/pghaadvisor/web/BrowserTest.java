@@ -73,18 +73,27 @@ public abstract class BrowserTest {
 		PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
 		PLAYWRIGHT.set(Playwright
 			.create(new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1"))));
-		BROWSER.set(launch(List.of()));
+		BROWSER.set(launch(false));
 	}
 
-	private static Browser launch(List<String> withoutArguments) {
+	/**
+	 * The back/forward cache needs Playwright's switch gone, and the headless shell's
+	 * own.
+	 */
+	private static Browser launch(boolean pageCache) {
 		Map<String, String> environment = new HashMap<>(System.getenv());
 		Requirement.CHROMIUM.addTo(environment);
+		List<String> arguments = new ArrayList<>(
+				List.of("--disable-background-networking", "--disable-component-update", "--disable-sync"));
+		if (pageCache) {
+			arguments.add("--enable-bfcache");
+		}
 		return PLAYWRIGHT.get()
 			.chromium()
 			.launch(new BrowserType.LaunchOptions().setExecutablePath(Browsers.program())
 				.setEnv(environment)
-				.setIgnoreDefaultArgs(withoutArguments)
-				.setArgs(List.of("--disable-background-networking", "--disable-component-update", "--disable-sync")));
+				.setIgnoreDefaultArgs(pageCache ? List.of("--disable-back-forward-cache") : List.of())
+				.setArgs(arguments));
 	}
 
 	@AfterAll
@@ -125,7 +134,7 @@ public abstract class BrowserTest {
 
 	/** Playwright turns the back/forward cache off, but people's browsers have it. */
 	protected Page openWithPageCache(Browser.NewContextOptions options) {
-		return open(launch(List.of("--disable-back-forward-cache")), options);
+		return open(launch(true), options);
 	}
 
 	private Page open(Browser browser, Browser.NewContextOptions options) {

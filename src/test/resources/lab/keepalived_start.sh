@@ -43,7 +43,7 @@ until curl --noproxy '*' -ks -m 0.3 https://127.0.0.1:8008 || [ $? -eq 28 ]; do 
 	until sh -c "$(sed -n 's/^ExecStartPre=//p' pg-ha-order.conf)"; do sleep 1; done
 	exec keepalived --dont-fork --log-console
 ) >log 2>&1 &
-for _ in $(seq 30); do grep -q 'returning' log && break; sleep 0.1; done
+for _ in $(seq 30); do grep -qs 'returning' log && break; sleep 0.1; done
 serve 127.0.0.1 7000
 python3 -c "
 import socket

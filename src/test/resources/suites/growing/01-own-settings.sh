@@ -7,7 +7,9 @@ says 'hosts/pg2/etc/patroni/config.yml' cat ~/said
 start_load
 play site.yml
 stop_load "settings and a logical slot, which needs a restart"
-everywhere '^32MB\|7s$' "SELECT current_setting('work_mem'), current_setting('lock_timeout')"
+# The superuser is exempt from the timeout, so this reads each member's file.
+everywhere '^32MB\|7s$' "SELECT current_setting('work_mem'), max(setting) FROM pg_file_settings WHERE name = 'lock_timeout'"
+says '^7s$' sql 'SHOW lock_timeout'
 says "^it's \{\{ 1 \+ 1 \}\} [$]HOME #1$" sql 'SHOW app.note'
 PGPORT=5432 PGDATABASE=postgres says '^postgres$' sql 'SELECT current_database()'
 # Only PostgreSQL knows that this time zone doesn't exist.

@@ -6,4 +6,4 @@ interrupt 'TASK [Write a checkpoint' reshape.yml -e really=yes
 play reshape.yml -e really=yes
 stop_load "simple to full, interrupted once"
 for port in 5432 6432 5000; do PGPORT=$port says '^f$' sql 'SELECT pg_is_in_recovery()'; done
-everywhere '^32MB\|0$' "SELECT current_setting('work_mem'), current_setting('lock_timeout')"
+everywhere '^32MB\|$' "SELECT current_setting('work_mem'), max(setting) FROM pg_file_settings WHERE name = 'lock_timeout'"

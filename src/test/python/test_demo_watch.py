@@ -1,24 +1,55 @@
-"""Tests which forecast the demo prints beside an outage."""
+"""Tests what the demo prints after an outage."""
+
+from unittest import mock
 
 from support import HostTest
 
-import demo_watch
-
-FORECASTS = {"LEADER_POWEROFF": "30 40", "LB_POWEROFF": "4 6", "SWITCHOVER": "5 15"}
-BEFORE = {"a": ["leader"], "b": ["vip"], "c": []}
+from demo_watch import Client, Probe, WaitingQuery
 
 
-class ForecastTests(HostTest):
-    def test_the_forecast_fits_what_happened(self):
-        for changes, expected in [
-            ([{"a": ["down"], "c": ["leader"]}], "a failed leader is 30 s, and at most 40 s"),
-            ([{"a": ["down"]}, {}], "a failed leader"),
-            ([{"b": ["down"], "c": ["vip"]}], "a failed VIP host is 4 s"),
-            ([{"a": [], "c": ["leader"]}], "a switchover is 5 s"),
-            ([{"a": ["stopped"], "c": ["leader"]}], "no forecast"),
-            ([{"a": ["down"], "b": ["down"]}, {}], "no forecast"),
-            ([{"c": ["down"]}], "no forecast"),
-            ([{}], "no forecast"),
+def client(now, reads=None, outages=((100, 130),), **queries):
+    ledger = mock.Mock(loss=lambda: "Lost so far: 0 of 9 commits.")
+    return Client(ledger, Probe(last=now, outages=list(outages)), reads, queries)
+
+
+class SummaryTests(HostTest):
+    def test_a_hanging_query_gets_its_time_and_is_reported_once(self):
+        seen = client(135, hanging=WaitingQuery("", sent=98), freed=WaitingQuery("", sent=131, errors=[20, 114]))
+        self.assertEqual(seen.summary(135), [])
+        seen.writes.last = 141
+        self.assertEqual(
+            seen.summary(141),
+            [
+                "Writes stopped for 30 s. Lost so far: 0 of 9 commits.",
+                "Waiting query, hanging: STILL WAITING after 41 s",
+                "Waiting query, freed: error after 14 s",
+            ],
+        )
+        self.assertEqual(seen.summary(142), [])
+
+    def test_a_query_that_got_no_error_isnt_called_hanging(self):
+        for waiting, expected in [(WaitingQuery("", sent=139), "not interrupted"), (WaitingQuery(""), "wasn't connected")]:
+            with self.subTest(expected):
+                self.assertEqual(client(141, one=waiting).summary(141)[-1], f"Waiting query, one: {expected}")
+
+    def test_reads_count_only_gaps_of_this_outage(self):
+        for reads, expected in [
+            (Probe(last=131, outages=[(20, 40)]), "Reads kept working."),
+            (Probe(last=131, outages=[(20, 40), (99.8, 104)]), "Reads stopped for 4 s."),
+            (Probe(last=101), "Reads stopped for 30 s."),
         ]:
-            with self.subTest(changes):
-                self.assertIn(expected, demo_watch.forecast([BEFORE, *(BEFORE | one for one in changes)], FORECASTS))
+            with self.subTest(expected):
+                self.assertEqual(client(131, reads).summary(131)[1], expected)
+
+    def test_two_gaps_are_both_named(self):
+        self.assertIn("for 30 s and 2 s.", client(136, outages=[(100, 130), (133, 135)]).summary(136)[0])
+
+    def test_nothing_is_summed_up_while_writes_fail(self):
+        self.assertEqual(client(131).summary(150), [])
+
+    def test_a_line_shows_only_what_the_hosts_report(self):
+        seen = client(100, Probe(last=112), hanging=WaitingQuery("", sent=98))
+        self.assertEqual(
+            seen.line({"a": ["unplugged"], "b": ["vip"]}, 112),
+            "leader none  VIP on b     NO WRITE for 12 s  read OK  query hangs (hanging)  (unplugged: a)",
+        )

@@ -104,7 +104,7 @@ If a service fails, look for SELinux denials with `ausearch -m avc -ts recent`.
 ${""}
 Give each application its driver's settings from [CONNECT.md](CONNECT.md). Otherwise a session can hang for hours after a host has failed.
 
-@template.bundle.service_file(cluster = cluster)
+@template.bundle.applications(cluster = cluster)
 
 @if(!cluster.single())
 ## Two hosts accept writes

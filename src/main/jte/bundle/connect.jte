@@ -4,12 +4,9 @@
 @for(var note : settings.notes())
 ${"\n" + note.english()}
 @endfor
-@for(var driver : settings.drivers())
-${"\n## " + driver.title().english()}
-
-```
-${driver.code()}
-```
-
-${driver.note().english()}
+@for(var section : settings.sections())
+${"\n## " + section.get(0).title().english()}
+@for(var snippet : section)
+${"\n```\n" + snippet.code() + "\n```\n\n" + snippet.note().english()}
+@endfor
 @endfor

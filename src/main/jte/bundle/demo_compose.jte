@@ -1,5 +1,4 @@
 @import dev.pghaadvisor.plan.shape.Role
-@import dev.pghaadvisor.forecast.Scenario
 @param dev.pghaadvisor.bundle.Cluster cluster
 @param String id
 !{var read = cluster.plan().read();}
@@ -12,7 +11,7 @@ x-host: &host
   command: [sh, /demo/host.sh]
   # Only the client prints. To read a host's log, run: docker compose logs pg1
   attach: false
-  # Keepalived adds the VIP, and sends VRRP and ARP. These only apply to the container's own network.
+  # Each host adds its address, and Keepalived sends VRRP and ARP. These only apply to the container's own network.
   cap_add: [NET_ADMIN, NET_RAW]
   # As on a real host, a restart clears the PID files.
   tmpfs: ["/run:mode=755"]
@@ -30,12 +29,14 @@ x-host: &host
     @endif
     @endfor
 ${""}
+# The containers add their own addresses, because Docker refuses a second network with the same subnet.
+# 192.0.2.0/24 is reserved for documentation (RFC 5737), and stays inside the demo's network.
 services:
   @for(var host : cluster.hosts())
   ${host.name()}:
     <<: *host
     hostname: ${host.name()}
-    networks: {lan: {ipv4_address: ${host.address()}}}
+    environment: {ADDRESS: ${host.address()}}
     volumes: [".:/demo:ro,z", "shared:/shared"${host.postgresql() ? ", \"" + host.name() + "-data:/var/lib/postgresql\"" : ""}${host.view().is(Role.ETCD) ? ", \"" + host.name() + "-etcd:/var/lib/etcd\"" : ""}]
   @endfor
   client:
@@ -43,23 +44,25 @@ services:
     image: localhost/pg-ha-demo:${id}
     pull_policy: never
     command: [python3, -u, /demo/watch.py]
+    cap_add: [NET_ADMIN]
     environment:
+      ADDRESS: 192.0.2.200
       HOSTS: ${String.join(" ", cluster.hosts().stream().map((host) -> host.name()).toList())}
       CONNECTION: ${cluster.entryPoint().libpq(cluster.entryPoint().libpqTimeouts())}
+      # The same without TCP keepalives, as libpq's first one comes after two hours.
+      DEFAULT_CONNECTION: ${cluster.entryPoint().libpq("connect_timeout=" + cluster.entryPoint().connectSeconds())}
+      @if(read != null)
+      READ_PORT: ${read.port()}
+      @endif
       RELAYS: "${cluster.vip()}:${cluster.writePort()}${read == null ? "" : " " + cluster.vip() + ":" + read.port()}"
-      # The expected and the longest outage in seconds, for a client that reconnects at once.
-      @for(var scenario : java.util.stream.Stream.of(Scenario.LEADER_POWEROFF, Scenario.LB_POWEROFF, Scenario.SWITCHOVER).filter((one) -> one.concerns(cluster.plan().shape())).toList())
-      ${scenario.name()}: ${Math.round(cluster.forecast(scenario).expected())} ${(long) Math.ceil(cluster.forecast(scenario).worst())}
-      @endfor
-    ports: ["127.0.0.1:15432:${cluster.writePort()}"${read == null ? "" : ", \"127.0.0.1:15433:" + read.port() + "\""}]
+    ports:
+      - "127.0.0.1:${"${WRITE_PORT:-15432}"}:${cluster.writePort()}"
+      @if(read != null)
+      - "127.0.0.1:${"${READ_PORT:-15433}"}:${read.port()}"
+      @endif
     stop_grace_period: 10s
     ulimits: *limits
-    networks: {lan: {ipv4_address: 192.0.2.200}}
     volumes: [".:/demo:ro,z", "shared:/shared:ro"]
-
-networks:
-  # This subnet is reserved for documentation (RFC 5737), so it hides none of your own.
-  lan: {ipam: {config: [{subnet: 192.0.2.0/24}]}}
 
 volumes:
   shared:

@@ -3,7 +3,8 @@
 # Stands in for systemd in a host's container: installs the host's files, and keeps its services running.
 set -eu
 host=$(uname -n)
-address=$(ip -4 -o address show eth0 | awk '{ sub("/.*", "", $4); print $4; exit }')
+address=$(printenv ADDRESS)
+ip address replace "$address/24" dev eth0
 
 # The first host creates the secrets. prepare.sh gets a short list of checksums, so that you can edit the files.
 cd /shared
@@ -48,6 +49,7 @@ until [ -e /run/demo/stopping ]; do
 	roles=
 	! curl --noproxy '*' -kfs -m 2 -o /dev/null "${cluster.urls().patroni("$address")}/primary" || roles=leader
 	[ -z "$(ip -o address show to ${cluster.vip()})" ] || roles="$roles vip"
+	[ -n "$(ip link show eth0 up)" ] || roles=unplugged
 	report "$roles"
 	sleep 1
 done

@@ -112,7 +112,7 @@ To read from replicas, connect to the load balancer's read listener ${cluster.pl
 ${lines}
 
 @endfor
-@template.bundle.service_file(cluster = cluster)
+@template.bundle.applications(cluster = cluster)
 
 @if(cluster.single())
 @template.single.testing(cluster = cluster)

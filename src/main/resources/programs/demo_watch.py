@@ -1,4 +1,4 @@
-"""The demo's client: commits through the VIP, prints a line every second, and relays the published ports.
+"""The demo's client: writes, reads and waits through the VIP, prints what it sees, and relays the published ports.
 
 Its settings are the environment variables in compose.yaml.
 """
@@ -11,7 +11,7 @@ import sys
 import threading
 import time
 import uuid
-from collections.abc import Mapping
+from collections.abc import Callable
 from contextlib import closing, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -19,11 +19,14 @@ from pathlib import Path
 import psycopg2
 
 SHARED = Path("/shared")
-WRITES_PER_SECOND = 2
+TRIES_PER_SECOND = 2
 SHORTEST_OUTAGE = 1.5
 # A host reports every second, but can wait 2 s for Patroni.
 SILENT_SECONDS = 3.5
-CAUSES = {"LEADER_POWEROFF": "a failed leader", "LB_POWEROFF": "a failed VIP host", "SWITCHOVER": "a switchover"}
+# The waiting query is short and repeats, because a long one would hold back your own CREATE INDEX CONCURRENTLY.
+QUERY_SECONDS = 5
+# After writes have resumed, a query gets this long before it counts as still waiting.
+GRACE_SECONDS = 10
 
 Roles = dict[str, list[str]]
 
@@ -39,31 +42,51 @@ def read_roles(hosts: list[str]) -> Roles:
     return roles
 
 
-def having(roles: Roles, *wanted: str) -> set[str]:
-    return {host for host, words in roles.items() if set(wanted) & set(words)}
+def having(roles: Roles, word: str) -> str:
+    return "+".join(host for host, words in roles.items() if word in words)
 
 
-def names(hosts: set[str]) -> str:
-    return "+".join(sorted(hosts)) or "none"
+def query(connection: str, statement: str, *values: object) -> list[int]:
+    with closing(psycopg2.connect(connection)) as session, session, session.cursor() as cursor:
+        cursor.execute(statement, values)
+        return [row[0] for row in cursor]
 
 
-def forecast(seen: list[Roles], forecasts: Mapping[str, str]) -> str:
-    """Names the forecast that fits the roles from before an outage until after it."""
-    failed = set().union(*(having(roles, "down") for roles in seen))
-    leader = having(seen[0], "leader")
-    cause = ""
-    if len(failed) > 1 or any(having(roles, "stopped") for roles in seen):
-        return "The demo has no forecast for a shutdown, or for several failed hosts."
-    if failed & leader:
-        cause = "LEADER_POWEROFF"
-    elif failed & having(seen[0], "vip"):
-        cause = "LB_POWEROFF"
-    elif not failed and having(seen[-1], "leader") != leader:
-        cause = "SWITCHOVER"
-    if cause not in forecasts:
-        return "The demo has no forecast for this case."
-    expected, longest = forecasts[cause].split()
-    return f"The forecast for {CAUSES[cause]} is {expected} s, and at most {longest} s."
+def in_background(work: Callable[..., None], *arguments: object) -> None:
+    threading.Thread(target=work, args=arguments, daemon=True).start()
+
+
+@dataclass
+class Probe:
+    """Repeats an attempt on new connections, and notes the gaps between its successes."""
+
+    last: float = 0
+    outages: list[tuple[float, float]] = field(default_factory=list)
+    lock: threading.Lock = field(default_factory=threading.Lock)
+
+    def repeat(self, attempt: Callable[[int], object]) -> None:
+        # Each attempt has its own thread, so that a hanging one doesn't lengthen the outage.
+        for number in itertools.count():
+            if threading.active_count() < 60:
+                in_background(self.once, attempt, number)
+            time.sleep(1 / TRIES_PER_SECOND)
+
+    def once(self, attempt: Callable[[int], object], number: int) -> None:
+        with suppress(psycopg2.Error):
+            attempt(number)
+            with self.lock:
+                now = time.monotonic()
+                if self.last and now - self.last > SHORTEST_OUTAGE:
+                    self.outages.append((self.last, now))
+                self.last = now
+
+    def state(self, name: str, now: float) -> str:
+        if not self.last:
+            return f"no {name} yet"
+        return f"{name} OK" if now - self.last <= SHORTEST_OUTAGE else f"NO {name.upper()} for {now - self.last:.0f} s"
+
+    def longest_gap(self, since: float, now: float) -> float:
+        return max((end - start for start, end in [*self.outages, (self.last or since, now)] if end > since), default=0)
 
 
 @dataclass
@@ -73,74 +96,114 @@ class Ledger:
     connection: str
     run: str = field(default_factory=lambda: str(uuid.uuid4()))
     confirmed: set[int] = field(default_factory=set)
-    outages: list[tuple[float, float]] = field(default_factory=list)
-    last: float = 0
-    rows: int = 0
-    lock: threading.Lock = field(default_factory=threading.Lock)
-
-    def query(self, statement: str, *values: object) -> list[int]:
-        with closing(psycopg2.connect(self.connection)) as session, session, session.cursor() as cursor:
-            cursor.execute(statement, values)
-            return [row[0] for row in cursor]
 
     def write(self, number: int) -> None:
-        with suppress(psycopg2.Error):
-            [self.rows] = self.query(
-                "CREATE TABLE IF NOT EXISTS demo_commits (run uuid, number int);"
-                "INSERT INTO demo_commits VALUES (%s, %s); SELECT count(*) FROM demo_commits",
-                self.run,
-                number,
-            )
-            with self.lock:
-                now = time.monotonic()
-                if self.last and now - self.last > SHORTEST_OUTAGE:
-                    self.outages.append((self.last, now))
-                self.last = now
-                self.confirmed.add(number)
-
-    def keep_writing(self) -> None:
-        # Each write has its own thread, so that a hanging one doesn't lengthen the outage.
-        for number in itertools.count():
-            if threading.active_count() < 20:
-                threading.Thread(target=self.write, args=[number], daemon=True).start()
-            time.sleep(1 / WRITES_PER_SECOND)
+        query(
+            self.connection,
+            "CREATE TABLE IF NOT EXISTS demo_commits (run uuid, number int);"
+            "INSERT INTO demo_commits VALUES (%s, %s) RETURNING number",
+            self.run,
+            number,
+        )
+        self.confirmed.add(number)
 
     def loss(self) -> str:
-        with self.lock:
-            confirmed = set(self.confirmed)
-        lost = confirmed - set(self.query("SELECT number FROM demo_commits WHERE run = %s", self.run))
-        return f"Lost so far: {len(lost)} of {len(confirmed)} confirmed commits."
+        confirmed = self.confirmed.copy()
+        lost = confirmed - set(query(self.connection, "SELECT number FROM demo_commits WHERE run = %s", self.run))
+        return f"Lost so far: {len(lost)} of {len(confirmed)} commits."
 
 
-def line(roles: Roles, write: str) -> str:
-    away = having(roles, "down", "stopped")
-    return f"leader {names(having(roles, 'leader')):<4}  VIP on {names(having(roles, 'vip')):<4}  {write}" + (
-        f"  (down: {names(away)})" if away else ""
-    )
+@dataclass
+class WaitingQuery:
+    """A session that is always waiting for the leader's reply."""
+
+    connection: str
+    sent: float = 0
+    errors: list[float] = field(default_factory=list)
+    session: int = 0
+
+    def start(self) -> None:
+        """Opens a new session. The old one can hang for hours, and is ignored from now on."""
+        self.session += 1
+        self.sent = 0
+        in_background(self.keep_waiting, self.session)
+
+    def keep_waiting(self, number: int) -> None:
+        while self.session == number:
+            with suppress(psycopg2.Error), closing(psycopg2.connect(self.connection)) as session:
+                session.autocommit = True
+                while self.session == number:
+                    self.sent = time.monotonic()
+                    session.cursor().execute("SELECT pg_sleep(%s)", [QUERY_SECONDS])
+            if self.session == number and self.sent:
+                self.errors.append(time.monotonic())
+                self.sent = 0
+            time.sleep(1 / TRIES_PER_SECOND)
+
+    def hangs(self, now: float) -> bool:
+        return bool(self.sent) and now - self.sent > QUERY_SECONDS + SHORTEST_OUTAGE
+
+    def error_since(self, began: float) -> float | None:
+        # The session can break just before the last write is noted.
+        return next((max(error - began, 0) for error in self.errors if error > began - 1 / TRIES_PER_SECOND), None)
+
+    def fate(self, began: float, now: float) -> str:
+        error = self.error_since(began)
+        if error is not None:
+            return f"error after {error:.0f} s"
+        if self.hangs(now):
+            return f"STILL WAITING after {now - began:.0f} s"
+        return "not interrupted" if self.sent else "wasn't connected"
 
 
-def watch(ledger: Ledger, hosts: list[str]) -> None:
-    history: dict[float, Roles] = {}
-    while True:
-        now = time.monotonic()
-        history[now] = read_roles(hosts)
-        works = now - ledger.last <= SHORTEST_OUTAGE
-        write = f"write OK, {ledger.rows} rows" if works else f"NO WRITE for {now - ledger.last:.0f} s"
-        print(time.strftime("%T"), line(history[now], write if ledger.last else "starting"))
-        # The summary waits until a killed host counts as down.
-        if works and ledger.outages and now - ledger.outages[0][1] > SILENT_SECONDS:
-            began, ended = ledger.outages[0]
-            seen = [roles for moment, roles in history.items() if moment > began - 2]
+@dataclass
+class Client:
+    ledger: Ledger
+    writes: Probe
+    reads: Probe | None
+    queries: dict[str, WaitingQuery]
+
+    def line(self, roles: Roles, now: float) -> str:
+        parts = [f"leader {having(roles, 'leader') or 'none':<4}", f"VIP on {having(roles, 'vip') or 'none':<4}"]
+        parts.append(self.writes.state("write", now))
+        if self.reads:
+            parts.append(self.reads.state("read", now))
+        parts += [f"query hangs ({name})" for name, one in self.queries.items() if one.hangs(now)]
+        parts += [f"({word}: {having(roles, word)})" for word in ("down", "stopped", "unplugged") if having(roles, word)]
+        return "  ".join(parts)
+
+    def summary(self, now: float) -> list[str]:
+        """Describes the outages since the last summary, once the queries have failed or had their time."""
+        if not self.writes.outages or now - self.writes.last > SHORTEST_OUTAGE:
+            return []
+        outages = list(self.writes.outages)
+        began, ended = outages[0][0], outages[-1][1]
+        if now - ended < GRACE_SECONDS and any(one.error_since(began) is None for one in self.queries.values()):
+            return []
+        gaps = " and ".join(f"{end - start:.0f} s" for start, end in outages)
+        lines = [f"Writes stopped for {gaps}. {self.ledger.loss()}"]
+        if self.reads:
+            gap = self.reads.longest_gap(began, now)
+            lines.append(f"Reads stopped for {gap:.0f} s." if gap > SHORTEST_OUTAGE else "Reads kept working.")
+        del self.writes.outages[: len(outages)]
+        return lines + [f"Waiting query, {name}: {one.fate(began, now)}" for name, one in self.queries.items()]
+
+    def watch(self, hosts: list[str]) -> None:
+        while True:
+            now = time.monotonic()
+            print(time.strftime("%T"), self.line(read_roles(hosts), now))
             with suppress(psycopg2.Error):
-                print(f"==> Writes stopped for {ended - began:.0f} s.", forecast(seen, os.environ), ledger.loss())
-                ledger.outages.pop(0)
-        elif works and not ledger.outages:
-            history = dict(list(history.items())[-5:])
-        time.sleep(1)
+                if summary := self.summary(now):
+                    print("\n".join(f"==> {line}" for line in summary))
+                    for one in self.queries.values():
+                        if one.hangs(now):
+                            one.start()
+            time.sleep(1)
 
 
 def main() -> None:
     signal.signal(signal.SIGTERM, lambda *_: sys.exit())
+    subprocess.run(["ip", "address", "replace", os.environ["ADDRESS"] + "/24", "dev", "eth0"], check=True)
     for target in os.environ["RELAYS"].split():
         listen = f"TCP4-LISTEN:{target.split(':')[1]},fork,reuseaddr,nodelay"
         # Option 6:18 is TCP_USER_TIMEOUT, which covers unacknowledged data.
@@ -151,9 +214,17 @@ def main() -> None:
         time.sleep(0.2)
     os.chdir(SHARED / "secrets")
     os.environ["PGPASSWORD"] = Path("application").read_text(encoding="utf-8").strip()
-    ledger = Ledger(os.environ["CONNECTION"])
-    threading.Thread(target=ledger.keep_writing, daemon=True).start()
-    watch(ledger, os.environ["HOSTS"].split())
+    ours, read_port = os.environ["CONNECTION"], os.environ.get("READ_PORT")
+    queries = {"default settings": WaitingQuery(os.environ["DEFAULT_CONNECTION"]), "our settings": WaitingQuery(ours)}
+    client = Client(Ledger(ours), Probe(), Probe() if read_port else None, queries)
+    in_background(client.writes.repeat, client.ledger.write)
+    if client.reads:
+        # libpq uses the last value of each option.
+        replicas = f"{ours} port={read_port} target_session_attrs=any"
+        in_background(client.reads.repeat, lambda _: query(replicas, "SELECT 1"))
+    for one in queries.values():
+        one.start()
+    client.watch(os.environ["HOSTS"].split())
 
 
 if __name__ == "__main__":

@@ -44,3 +44,6 @@ watchdog 2026-12-31T16:18:37Z WatchdogIT:
 configs-rhel 2027-01-01T03:53:06Z 00-set-up:
   cause: install.sh refused a valid Patroni file. dash applies set -e inside a command substitution, where grep's empty result ended the check.
   fixed: "7925c91f"
+growing 2027-01-01T06:45:12Z 01-own-settings:
+  cause: The script asked the superuser for lock_timeout, but the superuser is exempt from the applications' timeouts.
+  fixed: "adaea4d6"

@@ -1,8 +1,13 @@
 # Functions for suites that run a real application on its own server.
 
 app() { ssh 192.0.2.71 "cd /; $1"; }
-# printed PATTERN: prints the block of INSTALL.md whose first line matches.
-printed() { sed -n "/^    $1/,/^\$/s/^    //p" INSTALL.md; }
+# printed LINE: prints the snippet of CONNECT.md that starts with this line.
+printed() { sed -n "\\|^$1|,/^\`\`\`/p" CONNECT.md | sed '$d'; }
+
+save_service_file() {
+	printed '# /etc/pg_service.conf' | app 'cat >/etc/pg_service.conf'
+	app 'cat >/etc/ssl/main-ca.crt' <secrets/ca.crt
+}
 
 # install_packages PACKAGE...
 install_packages() {
@@ -13,11 +18,10 @@ install_packages() {
 	echo "= installed: $(app "dpkg-query -W -f '\${Package} \${Version}' $1")"
 }
 
-# follow_guide UNIT: gives that service the settings that INSTALL.md prints.
+# follow_guide UNIT: gives that service the settings that CONNECT.md prints.
 follow_guide() {
-	printed '\[main\]' | app 'cat >/etc/pg_service.conf'
-	app 'cat >/etc/ssl/main-ca.crt' <secrets/ca.crt
-	printed '\[Service\]' | app "systemctl edit --stdin $1"
+	save_service_file
+	printed '# systemctl edit' | app "systemctl edit --stdin $1"
 }
 
 # watch TABLE: has the database note when each of the application's rows arrives.

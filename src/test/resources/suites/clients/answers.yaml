@@ -1,4 +1,4 @@
-# Runs the snippets of CONNECT.md with the real drivers, while hosts fail and the VIP moves in both designs.
+# Runs the snippets of CONNECT.md with the real frameworks and drivers, while hosts fail and the VIP moves in both designs.
 answers:
   criticality: internal
   hosts: three

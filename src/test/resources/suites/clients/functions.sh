@@ -5,11 +5,22 @@ build() {
 	local number=0 name
 	cp -rT "$suites/clients/probe" ~/probe
 	cp secrets/ca.crt ~/probe/
-	for name in libpq Database.java jdbc.sh database.js database.go database.py; do
+	for name in application.properties KeepAliveSockets.java settings.py database.yml database.php pg_service.conf unit.conf \
+		libpq jdbc.sh database.js database.go database.py; do
 		awk -v block=$((number++)) '/^```/ { fences++; next } fences == 2 * block + 1' "$2" >~/probe/$name
 	done
 	tar -cC ~/probe . | app "mkdir -p /srv/$1 && cd /srv/$1 && tar -x && javac -cp '/srv/*' *.java &&
 		CGO_ENABLED=0 GO111MODULE=off GOPATH=/usr/share/gocode go build -o pgx database.go probe.go"
+}
+
+# serve ENTRY PORT: starts each framework's site on the ports from that one. Nothing restarts them.
+serve() {
+	local port=$2 name
+	for name in spring django rails laravel; do
+		app "systemctl stop $1-$name 2>/dev/null; cd /srv/$1 && echo $port >$name.port &&
+			systemd-run -qdGu $1-$name bash sites.sh $name $port"
+		within 120 app "ss -Hltn sport = $((port++)) | grep -q . || ! journalctl -n 30 -u $1-$name"
+	done
 }
 
 # connect ENTRY.DRIVER.MODE...

@@ -1,7 +1,7 @@
 . "$suites/applications.sh"
 application=MediaWiki unit=apache2 table=mediawiki.revision
 
-setting() { printed '\[main\]' | sed -n "s/^$1=//p"; }
+setting() { printed '# /etc/pg_service.conf' | sed -n "s/^$1=//p"; }
 
 # start_editor: saves one edit after another, as a user who waits for each answer and then tries again.
 start_editor() {

@@ -3,9 +3,17 @@ package dev.pghaadvisor.advice;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.Assessment;
+import dev.pghaadvisor.forecast.Forecast;
+import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.OutageFigures;
+import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
@@ -36,6 +44,9 @@ public record Demo(ClusterPlan real) {
 	private static final Map<String, Integer> HARDWARE = Map.of("databaseMemoryGb", 1, "databaseCores", 2, "walDiskGb",
 			4);
 
+	private static final Set<Scenario> EXPERIMENTS = Set.of(Scenario.LEADER_NETSPLIT, Scenario.LEADER_POWEROFF,
+			Scenario.LB_POWEROFF, Scenario.SWITCHOVER);
+
 	public ClusterPlan plan() {
 		Shape shape = new Shape(nodes(), ClientAccess.KEEPALIVED, PLATFORM, Placement.TOGETHER,
 				new AddOns(AddOns.Pooler.NONE, AddOns.Backups.NONE, false, this.real.shape().addOns().reporting()));
@@ -64,6 +75,7 @@ public record Demo(ClusterPlan real) {
 		differs.put("platform", !shape.platform().id().equals(PLATFORM.id()));
 		differs.put("extensions", this.real.advice().settings().value(PostgresSettings.PRELOAD)
 				|| !this.real.inventory().ownSettings().isEmpty());
+		differs.put("forecast", !hasThePagesBounds());
 		return differs.keySet()
 			.stream()
 			.filter((key) -> differs.getOrDefault(key, false))
@@ -72,7 +84,22 @@ public record Demo(ClusterPlan real) {
 	}
 
 	public Bundle bundle() {
-		return Components.demo(plan(), differences());
+		return Components.demo(plan(), differences(), forecasts(hasThePagesBounds() ? this.real : plan(),
+				(figures) -> figures.usually() + ", at most " + figures.atMost()));
+	}
+
+	private boolean hasThePagesBounds() {
+		return forecasts(plan(), OutageFigures::atMost).equals(forecasts(this.real, OutageFigures::atMost));
+	}
+
+	/** The experiments' outages, from the figures that the pages show for this plan. */
+	private static Map<Scenario, String> forecasts(ClusterPlan plan, Function<OutageFigures, String> words) {
+		Assessment cluster = Assessment.of(plan);
+		return Forecasts.of(cluster)
+			.stream()
+			.filter((forecast) -> EXPERIMENTS.contains(forecast.scenario()))
+			.collect(Collectors.toMap(Forecast::scenario,
+					(forecast) -> words.apply(OutageFigures.of(forecast, cluster))));
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.KeptServer;
@@ -50,7 +51,8 @@ public final class Bundles {
 	}
 
 	/** Wraps a plan's config files and their install script in containers. */
-	public static Bundle demo(ClusterPlan plan, List<Component> components, List<Message> differences) {
+	public static Bundle demo(ClusterPlan plan, List<Component> components, List<Message> differences,
+			Map<Scenario, String> forecasts) {
 		Cluster cluster = Cluster.of(plan, components);
 		List<BundleFile> files = new ArrayList<>(
 				List.of(runnable(cluster, "prepare.sh", "prepare"), runnable(cluster, "install.sh", "config_install"),
@@ -60,10 +62,10 @@ public final class Bundles {
 		String id = Sha256.hex(checksums(files).getBytes(StandardCharsets.UTF_8)).substring(0, 6);
 		files.add(BundleFile.plain("compose.yaml",
 				Templates.render("bundle/demo_compose", Map.of("cluster", cluster, "id", id))));
-		files.add(BundleFile.plain("README.md",
-				Templates.render("bundle/demo_readme", Map.of("cluster", cluster, "differences", differences))));
+		files.add(BundleFile.plain("README.md", Templates.render("bundle/demo_readme",
+				Map.of("cluster", cluster, "differences", differences, "forecasts", forecasts))));
 		files.add(BundleFile.plain("SHA256SUMS", checksums(files)));
-		return new Bundle("demo-" + plan.shape().design().id(), files);
+		return new Bundle("demo-" + plan.shape().design().id() + "-" + id, files);
 	}
 
 	private static List<BundleFile> below(String name, ClusterPlan plan, List<Component> components) {

@@ -1,24 +1,29 @@
 package dev.pghaadvisor.bundle;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.text.Message;
 
 /**
- * "Connect your application": for each driver, the settings that end a wait for a dead
- * host. Pages and zips show the same ones, and the lab's suite {@code clients} runs them
- * as printed.
+ * "Connect your application": for each framework and driver, the settings that end a wait
+ * for a dead host. Pages and zips show the same ones, and the lab's suite {@code clients}
+ * runs them as printed.
  *
  * @param notes what applies to every driver
+ * @param drivers the snippets. Those with the same id belong together.
  */
 public record ClientSettings(List<Message> notes, List<Driver> drivers) {
 
-	/** Each has a template {@code bundle/client_ID.jte}. */
-	private static final List<String> DRIVERS = List.of("libpq", "hikari", "jdbc", "node", "pgx", "asyncpg", "npgsql");
+	/** The snippets of each section. Each has a template {@code bundle/client_ID.jte}. */
+	private static final List<List<String>> SECTIONS = List.of(List.of("spring", "sockets"), List.of("django"),
+			List.of("rails"), List.of("laravel"), List.of("service", "unit"), List.of("libpq"), List.of("jdbc"),
+			List.of("node"), List.of("pgx"), List.of("asyncpg"), List.of("npgsql"));
 
 	public ClientSettings {
 		notes = List.copyOf(notes);
@@ -43,12 +48,36 @@ public record ClientSettings(List<Message> notes, List<Driver> drivers) {
 		if (entry.targets().size() > 1) {
 			notes.add(Message.of("connect.hosts"));
 		}
+		if (plan.shape().addOns().pooled()) {
+			notes.add(Message.of("connect.pooled"));
+		}
 		return new ClientSettings(notes,
-				DRIVERS.stream()
-					.map((id) -> new Driver(id, Message.of("connect." + id),
-							Templates.render("bundle/client_" + id, Map.of("entry", entry)).strip(),
-							Message.of("connect." + id + ".note")))
+				SECTIONS.stream()
+					.flatMap((section) -> section.stream()
+						.map((snippet) -> new Driver(section.get(0), Message.of("connect." + section.get(0)),
+								Templates.render("bundle/client_" + snippet, Map.of("entry", entry)).strip(),
+								note(snippet, entry))))
 					.toList());
+	}
+
+	private static Message note(String snippet, EntryPoint entry) {
+		return switch (snippet) {
+			case "service" -> Message.of("connect.service.note")
+				.then(entry.tls() ? Message.of("connect.service.authority") : Message.NONE)
+				.then(entry.plan().shape().addOns().pooled() ? Message.of("connect.service.pooled") : Message.NONE);
+			case "rails" -> Message.of("connect.rails.note")
+				.then((entry.targets().size() > 1) ? Message.of("connect.rails.hosts") : Message.NONE);
+			case "libpq" -> Message.of("connect.libpq.direct");
+			case "node" -> Message.of("connect.node.note").then(Message.of("connect.node.prisma"));
+			default -> Message.of("connect." + snippet + ".note");
+		};
+	}
+
+	/** The snippets, grouped by their framework or driver. */
+	public List<List<Driver>> sections() {
+		return List.copyOf(this.drivers.stream()
+			.collect(Collectors.groupingBy(Driver::id, LinkedHashMap::new, Collectors.toList()))
+			.values());
 	}
 
 }

@@ -23,6 +23,9 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
  */
 public record EntryPoint(ClusterPlan plan) {
 
+	/** libpq's options that end a wait for a dead host. */
+	public static final String KEEPALIVES = "keepalives_idle=10 keepalives_interval=5 keepalives_count=3 tcp_user_timeout=15000";
+
 	/** Placeholder for the load balancer's name, which the user must fill in. */
 	private static final String BALANCER = "BALANCER";
 
@@ -124,8 +127,12 @@ public record EntryPoint(ClusterPlan plan) {
 
 	/** The timeouts of a libpq connection string. */
 	public String libpqTimeouts() {
-		return "connect_timeout=" + connectSeconds()
-				+ " keepalives_idle=10 keepalives_interval=5 keepalives_count=3 tcp_user_timeout=15000";
+		return "connect_timeout=" + connectSeconds() + " " + KEEPALIVES;
+	}
+
+	/** libpq's options for writes, apart from the address and the login. */
+	public String libpqOptions(String authority) {
+		return libpqTimeouts() + " target_session_attrs=read-write" + libpqTls().replace("secrets/ca.crt", authority);
 	}
 
 	/** pgjdbc has a separate limit of 5 s for the server's first answer. */
@@ -159,10 +166,26 @@ public record EntryPoint(ClusterPlan plan) {
 	}
 
 	public String libpqHosts(ToIntFunction<ClusterPlan> port) {
-		List<String[]> targets = Stream.of(jdbcHosts(port).split(",")).map((target) -> target.split(":")).toList();
-		List<String> ports = targets.stream().map((target) -> target[1]).toList();
-		return "host=" + targets.stream().map((target) -> target[0]).collect(Collectors.joining(",")) + " port="
-				+ ((Set.copyOf(ports).size() == 1) ? ports.get(0) : String.join(",", ports));
+		return "host=" + hosts(port) + " port=" + ports(port);
+	}
+
+	/** libpq's list of hosts for writes. */
+	public String hosts() {
+		return hosts((site) -> site.write().port());
+	}
+
+	/** One port for all of {@link #hosts()}, or one for each. */
+	public String ports() {
+		return ports((site) -> site.write().port());
+	}
+
+	private String hosts(ToIntFunction<ClusterPlan> port) {
+		return jdbcHosts(port).replaceAll(":\\d+", "");
+	}
+
+	private String ports(ToIntFunction<ClusterPlan> port) {
+		List<String> ports = Stream.of(jdbcHosts(port).split(",")).map((target) -> target.split(":")[1]).toList();
+		return (Set.copyOf(ports).size() == 1) ? ports.get(0) : String.join(",", ports);
 	}
 
 	public String jdbcHosts(ToIntFunction<ClusterPlan> port) {

@@ -18,6 +18,7 @@ import dev.pghaadvisor.component.addon.Pooler;
 import dev.pghaadvisor.component.addon.Reporting;
 import dev.pghaadvisor.component.patroni.Patroni;
 import dev.pghaadvisor.component.patroni.SuggestedHardware;
+import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.Part;
@@ -73,8 +74,8 @@ public final class Components {
 	}
 
 	/** Generates the laptop demo of a plan that suits containers. */
-	public static Bundle demo(ClusterPlan plan, List<Message> differences) {
-		return Bundles.demo(plan, ALL, differences);
+	public static Bundle demo(ClusterPlan plan, List<Message> differences, Map<Scenario, String> forecasts) {
+		return Bundles.demo(plan, ALL, differences, forecasts);
 	}
 
 	/** The host files in a plan's bundle. */

@@ -14,6 +14,7 @@ import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.OutageBound;
+import dev.pghaadvisor.forecast.OutageFigures;
 import dev.pghaadvisor.forecast.ServerLoss;
 import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.plan.ClusterPlan;

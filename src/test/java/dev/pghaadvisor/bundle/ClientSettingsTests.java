@@ -1,6 +1,8 @@
 package dev.pghaadvisor.bundle;
 
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -24,9 +26,17 @@ class ClientSettingsTests {
 			.evaluate(Recommendations.answers("derive=all&" + answer),
 					Map.of("database", "shop", "applicationUser", "till"))
 			.plan();
-		assertThat(ClientSettings.of(plan).drivers()).hasSize(7).allSatisfy((driver) -> {
-			assertThat(driver.code()).contains(host, port, "shop", "till").containsIgnoringCase("keepalive");
-			assertThat(driver.code().contains("ca.crt")).as(driver.code()).isEqualTo(tls);
+		List<List<ClientSettings.Driver>> sections = ClientSettings.of(plan).sections();
+		assertThat(sections).extracting((section) -> section.get(0).id())
+			.startsWith("spring", "django", "rails", "laravel", "service")
+			.hasSize(11);
+		assertThat(sections).allSatisfy((section) -> {
+			String code = section.stream().map(ClientSettings.Driver::code).collect(Collectors.joining());
+			assertThat(code).contains(host).containsIgnoringCase("keepalive");
+			assertThat(code.contains("ca.crt")).as(code).isEqualTo(tls);
+			// A service file has no login, and bypasses the pooler.
+			assertThat(code).contains(section.get(0).id().equals("service") ? List.of(port.replace("6000", "5000"))
+					: List.of(port, "shop", "till"));
 		});
 	}
 

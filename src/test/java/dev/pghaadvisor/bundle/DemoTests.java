@@ -3,8 +3,13 @@ package dev.pghaadvisor.bundle;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Demo;
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.forecast.OutageFigures;
+import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.settings.Watchdog;
 import dev.pghaadvisor.review.Reviews;
@@ -24,6 +29,28 @@ class DemoTests {
 			assertThat(demo.differences()).isEmpty();
 			compare(demo);
 		});
+	}
+
+	@Test
+	void theReadmeHasThePagesForecast() {
+		assertThat(Reviews.ADVISOR.ruleBook().presets()).isNotEmpty().allSatisfy((preset) -> {
+			Recommendation page = Reviews.ADVISOR.consult(preset.answers(), Map.of());
+			OutageFigures shown = OutageFigures.of(page.forecasts()
+				.stream()
+				.filter((forecast) -> forecast.scenario() == Scenario.LEADER_POWEROFF)
+				.findFirst()
+				.orElseThrow(), page.assessment());
+			assertThat(new Demo(page.plan()).bundle().file("README.md").text())
+				.containsPattern("Kill the leader .* " + shown.usually() + ", at most " + shown.atMost() + " [|]");
+		});
+	}
+
+	@Test
+	void demosWithOtherFilesHaveOtherFolders() {
+		assertThat(Stream.of("rto=30s", "rto=minutes")
+			.map((answer) -> new Demo(Reviews.ADVISOR.evaluate(Recommendations.answers(answer), Map.of()).plan()))
+			.map((demo) -> demo.bundle().name())).allMatch((name) -> name.matches("demo-full-\\w{6}"))
+			.doesNotHaveDuplicates();
 	}
 
 	@Test
@@ -55,11 +82,11 @@ class DemoTests {
 		Map<String, Map<String, Map<String, ?>>> compose = new Yaml().load(bundle.file("compose.yaml").text());
 		assertThat(compose.get("services")).hasSize(plan.hosts().size() + 1);
 		plan.hosts()
-			.forEach((host) -> assertThat(compose.get("services").get(host.name().value()).get("networks"))
-				.hasToString("{lan={ipv4_address=" + host.address() + "}}"));
+			.forEach((host) -> assertThat(compose.get("services").get(host.name().value()).get("environment"))
+				.hasToString("{ADDRESS=" + host.address() + "}"));
 		assertThat(bundle.file("hosts/pg1/etc/patroni/config.yml").text().replaceAll("#.*", ""))
 			.doesNotContain("pgbackrest", "standby_cluster:");
-		assertThat(bundle.file("README.md").text().lines()).hasSizeLessThan(36);
+		assertThat(bundle.file("README.md").text().lines()).hasSizeLessThan(60);
 	}
 
 }

@@ -60,9 +60,8 @@ public enum Requirement {
 	/** Tools to build an image and query its container, used with {@link #LAB}. */
 	CONTAINER(true, new Tool("buildah", "buildah"), new Tool("curl", "curl")),
 
-	/** A container engine with networks and published ports. */
-	PODMAN(true, new Tool("podman", "podman"), new Tool("runc", "runc"), new Tool("iptables", "iptables"),
-			new Tool("../lib/podman/netavark", "netavark"), new Tool("../lib/podman/aardvark-dns", "aardvark-dns")),
+	/** The programs that Docker Engine needs from this host. */
+	DOCKER(true, new Tool("runc", "runc"), new Tool("iptables", "iptables")),
 
 	/** Emulates a machine with its own kernel. */
 	QEMU(true, new Tool("qemu-system-x86_64", "qemu-system-x86"));

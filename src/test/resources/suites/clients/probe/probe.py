@@ -23,6 +23,8 @@ async def with_asyncpg():
 
 if sys.argv[1] == "asyncpg":
     asyncio.run(with_asyncpg())
+elif sys.argv[1] == "service":
+    with_libpq("dbname=app user=app")
 else:
     words = Path("libpq").read_text(encoding="utf-8").split()
     without = ("keepalives", "tcp_") if sys.argv[1] == "defaults" else ()

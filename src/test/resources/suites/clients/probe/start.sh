@@ -2,8 +2,11 @@
 PGPASSWORD=$(cat /srv/password)
 export PGPASSWORD
 jvm() { java -Xmx64m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '.:/srv/*' Probe "$@"; }
+request() { curl -fsSG --noproxy '*' "127.0.0.1:$(cat "$1.port")" --data-urlencode "sql=$2"; }
 probe() {
 	case $1 in
+	spring | django | rails | laravel) request "$1" 'SELECT 1' && echo ready && read -r query && request "$1" "$query" ;;
+	service) env $(sed -n 's/^Environment=//p' unit.conf) python3 probe.py service ;;
 	libpq | defaults | asyncpg) python3 probe.py "$1" ;;
 	hikari) jvm ;;
 	jdbc) . ./jdbc.sh && jvm "$JDBC_URL" ;;

@@ -45,4 +45,8 @@ record Claim(String id, Map<String, String> answers) {
 		return GivenAnswers.link("/advice", this.answers);
 	}
 
+	public String demoLink() {
+		return GivenAnswers.link("/advice/demo", this.answers);
+	}
+
 }

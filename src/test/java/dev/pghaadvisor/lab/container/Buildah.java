@@ -86,15 +86,9 @@ final class Buildah {
 		run("commit", "--quiet", "--rm", container, BASE);
 	}
 
-	/** Makes a tar file of packages the base image's only apt source. */
-	void offerOnly(Path packages) {
-		String container = run("from", "--pull=never", BASE).strip();
-		this.enclosure.script("""
-				mkdir "$1/srv/packages"
-				tar -xf "$2" -C "$1/srv/packages"
-				echo 'deb [trusted=yes] file:/srv/packages ./' >"$1/etc/apt/sources.list"
-				""", run("mount", container).strip(), packages.toString());
-		run("commit", "--quiet", "--rm", container, BASE);
+	/** Writes an image to a file for {@code docker load}. */
+	void save(String tag, Path file) {
+		run("push", "--quiet", tag, "docker-archive:" + file + ":" + tag);
 	}
 
 	/** Builds a folder's Dockerfile as a new user would, without external images. */

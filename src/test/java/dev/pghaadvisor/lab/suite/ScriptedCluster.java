@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -48,6 +49,13 @@ import static org.assertj.core.api.Assertions.assertThat;
  * can't do.
  */
 final class ScriptedCluster implements AutoCloseable {
+
+	/** A Spring Boot site with JDBC, in the versions that the advisor itself uses. */
+	private static final Pattern JARS = Pattern
+		.compile("(postgresql|HikariCP|slf4j-api|commons-logging|jakarta.annotation-api"
+				+ "|micrometer-(observation|commons)|tomcat-embed-(core|el)|spring-(core|beans|context|aop|expression|jdbc|tx|web|webmvc)"
+				+ "|spring-boot(-(autoconfigure|jdbc|sql|transaction|persistence|webmvc|web-server|servlet|tomcat|http-converter))?)"
+				+ "-\\d.*[.]jar");
 
 	private static final Duration LONGEST_SCRIPT = Duration.ofHours(2);
 
@@ -174,10 +182,11 @@ final class ScriptedCluster implements AutoCloseable {
 						.text()
 						.getBytes(StandardCharsets.UTF_8));
 			case "jars" -> {
-				for (String type : List.of("org.postgresql.Driver", "com.zaxxer.hikari.HikariConfig",
-						"org.slf4j.Logger")) {
-					Path jar = Path.of(origin(ClassUtils.resolveClassName(type, null)));
-					this.servers.give(jar.getFileName().toString(), Files.readAllBytes(jar));
+				for (String entry : System.getProperty("java.class.path").split(":")) {
+					Path jar = Path.of(entry);
+					if (JARS.matcher(jar.getFileName().toString()).matches()) {
+						this.servers.give(jar.getFileName().toString(), Files.readAllBytes(jar));
+					}
 				}
 			}
 			case "update" -> update();

@@ -1,9 +1,7 @@
-package dev.pghaadvisor.report;
+package dev.pghaadvisor.forecast;
 
 import java.util.OptionalDouble;
 
-import dev.pghaadvisor.forecast.Assessment;
-import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.text.Messages;
@@ -25,7 +23,7 @@ public record OutageFigures(double boundSeconds, String usually, String atMost, 
 		}
 	}
 
-	static OutageFigures of(Forecast forecast, Assessment cluster) {
+	public static OutageFigures of(Forecast forecast, Assessment cluster) {
 		OptionalDouble bound = cluster.bound(forecast);
 		double seconds = bound.orElse(forecast.worst());
 		long whole = (long) Math.ceil(seconds);
@@ -37,7 +35,7 @@ public record OutageFigures(double boundSeconds, String usually, String atMost, 
 						? Messages.text("outage.earlier-files", measured(forecast)) : measured(forecast));
 	}
 
-	static String seconds(double seconds) {
+	public static String seconds(double seconds) {
 		return (seconds > 0 && seconds < 1) ? Messages.text("outage.under-a-second") : Math.round(seconds) + " s";
 	}
 
@@ -45,7 +43,7 @@ public record OutageFigures(double boundSeconds, String usually, String atMost, 
 	 * The runs of an outage without an end only count from the repair, so they are left
 	 * out.
 	 */
-	static String measured(Forecast forecast) {
+	public static String measured(Forecast forecast) {
 		return (forecast.runs().isEmpty() || forecast.unbounded()) ? "" : new DrillSummary(
 				new Evidence.Drill(forecast.scenario().id(), Evidence.Expected.of(forecast), false, 0, forecast.runs()))
 			.outageRange();

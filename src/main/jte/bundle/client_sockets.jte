@@ -1,17 +1,9 @@
 @param dev.pghaadvisor.bundle.EntryPoint entry
-import com.zaxxer.hikari.HikariDataSource;
+// src/main/java/KeepAliveSockets.java
 import java.net.*;
 import static jdk.net.ExtendedSocketOptions.*;
 
-public class Database extends javax.net.SocketFactory {
-    public static HikariDataSource pool() {
-        var pool = new HikariDataSource();
-        pool.setJdbcUrl("${entry.jdbcUrl()}");
-        pool.setPassword(System.getenv("PGPASSWORD"));
-        pool.addDataSourceProperty("socketFactory", Database.class.getName());
-        return pool;
-    }
-
+public class KeepAliveSockets extends javax.net.SocketFactory {
     public Socket createSocket() throws java.io.IOException {
         return new Socket().setOption(TCP_KEEPIDLE, 10).setOption(TCP_KEEPINTERVAL, 5).setOption(TCP_KEEPCOUNT, 3);
     }

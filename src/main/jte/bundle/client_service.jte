@@ -1,0 +1,5 @@
+@param dev.pghaadvisor.bundle.EntryPoint entry
+!{var name = entry.plan().inventory().cluster();}
+# /etc/pg_service.conf
+[${name.toString()}]
+${(entry.libpqHosts((site) -> site.unpooled().port()) + " " + entry.libpqOptions("/etc/ssl/" + name + "-ca.crt")).replace(" ", "\n")}

@@ -1,0 +1,4 @@
+@param dev.pghaadvisor.bundle.EntryPoint entry
+# systemctl edit YOUR_SERVICE
+[Service]
+Environment=PGSERVICEFILE=/etc/pg_service.conf PGSERVICE=${entry.plan().inventory().cluster().toString()}

@@ -1,0 +1,5 @@
+<?php
+return ['providers' => [
+    Illuminate\Database\DatabaseServiceProvider::class,
+    Illuminate\Filesystem\FilesystemServiceProvider::class,
+]];

@@ -53,13 +53,23 @@ class ClientSettingsTests {
 			.doesNotContain("Target Session Attributes=");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "criticality=lab, 3", "drivers=multi-host, 20" })
+	void railsOutwaitsADeadHostInAList(String answers, int seconds) {
+		assertThat(snippet("rails", answers)).contains("\n  connect_timeout: " + seconds + "\n");
+	}
+
 	private static String npgsql(String answers) {
+		return snippet("npgsql", answers);
+	}
+
+	private static String snippet(String id, String answers) {
 		ClusterPlan plan = Recommendations.ADVISOR.evaluate(Recommendations.answers("derive=all&" + answers), Map.of())
 			.plan();
 		return ClientSettings.of(plan)
 			.drivers()
 			.stream()
-			.filter((driver) -> driver.id().equals("npgsql"))
+			.filter((driver) -> driver.id().equals(id))
 			.findFirst()
 			.orElseThrow()
 			.code();

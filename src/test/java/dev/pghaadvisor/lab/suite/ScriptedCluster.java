@@ -52,7 +52,7 @@ final class ScriptedCluster implements AutoCloseable {
 
 	/** A Spring Boot site with JDBC, in the versions that the advisor itself uses. */
 	private static final Pattern JARS = Pattern
-		.compile("(postgresql|HikariCP|slf4j-api|commons-logging|jakarta.annotation-api"
+		.compile("(postgresql|HikariCP|slf4j-api|commons-logging|jspecify|jakarta.annotation-api"
 				+ "|micrometer-(observation|commons)|tomcat-embed-(core|el)|spring-(core|beans|context|aop|expression|jdbc|tx|web|webmvc)"
 				+ "|spring-boot(-(autoconfigure|jdbc|sql|transaction|persistence|webmvc|web-server|servlet|tomcat|http-converter))?)"
 				+ "-\\d.*[.]jar");

@@ -16,5 +16,6 @@ def run(request):
 
 
 urlpatterns = [path("", run)]
-settings.configure(DATABASES=runpy.run_path("settings.py")["DATABASES"], ROOT_URLCONF=__name__, ALLOWED_HOSTS=["*"])
+databases = runpy.run_path("settings.py")["DATABASES"]
+settings.configure(DATABASES=databases, SECRET_KEY="lab", ROOT_URLCONF=__name__, ALLOWED_HOSTS=["*"])
 execute_from_command_line(sys.argv)

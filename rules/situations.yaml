@@ -373,7 +373,7 @@
   answers: { criticality: mission-critical, availability: "99.99", rpo: zero, sites: three, network: routed, drivers: multi-host, team: dba-on-call, failure-domains: separate }
   expected: { footprint: simple-3, entry: multi-host }
   says: [hosts-spread-over-sites, synchronous-commits-wait, commits-cross-sites]
-  because: Each site has one host, and a standby at another site confirms each commit. The cluster survives the failure of any one site.
+  because: Each site has one host, and a replica at another site confirms each commit. The cluster survives the failure of any one site.
 - id: reads-over-three-sites
   title: Three sites with read replicas and one endpoint
   told: We have one network across three zones, and our website reads from replicas.
@@ -403,7 +403,7 @@
   answers: { criticality: mission-critical, rpo: zero, without-standby: stop, sites: two-and-witness, hosts: five, team: dba-on-call }
   expected: { footprint: full-4w, entry: keepalived, placement: three-sites, synchronous-node-count: "2" }
   says: [witness-site-only-votes]
-  because: With a 2+2+1 layout, the cluster survives the failure of either data centre. Two standbys confirm each commit, so one of them is at the other site.
+  because: With a 2+2+1 layout, the cluster survives the failure of either data centre. Two replicas confirm each commit, so one of them is at the other site.
 - id: two-rooms-and-a-vote-on-three
   title: The same sites with three hosts
   told: We have one server in each data centre, and a small machine in the office.
@@ -474,7 +474,7 @@
   answers: { criticality: revenue, rpo: zero, without-standby: stop, hosts: three }
   expected: { footprint: full-3, entry: keepalived, synchronous-strict: "on" }
   says: [commits-wait-without-a-standby]
-  because: Patroni's strict synchronous mode blocks commits when no standby is available. With two standbys, writes continue if one of them fails.
+  because: Patroni's strict synchronous mode blocks commits when no replica is available. With two replicas, writes continue if one of them fails.
 - id: ledger-on-two
   title: The same ledger on two servers and a witness
   told: We only have two servers for the data.

@@ -40,12 +40,12 @@
 - id: commits-cross-sites
   when: { failover: [automatic], sites: [two-and-witness, three], rpo: [zero] }
   then: { warn: { message: "Every commit waits for another site.", change: "Expect every write transaction to take one round trip longer. The round trip should be under 10 ms.", harm: note } }
-  because: A standby at another site confirms each commit. As a result, you can lose a site without losing data.
+  because: A replica at another site confirms each commit. As a result, you can lose a site without losing data.
   sources: [patroni-replication, patroni-multi-dc]
 - id: confirmed-commits-cross-sites
   when: { failover: [automatic], sites: [two-and-witness, three], rpo: [minutes, seconds], replication: [sync, quorum, strict] }
   then: { warn: { message: "Every commit waits for another site.", change: "If that round trip is too slow, choose asynchronous replication.", harm: note } }
-  because: A standby at another site confirms each commit.
+  because: A replica at another site confirms each commit.
   sources: [patroni-replication, patroni-multi-dc]
 - id: managed-service-first
   when: { network: [aws, azure, gcp], team: [none], existing-data: [none, same, other] }
@@ -157,33 +157,33 @@
 - id: async-can-lose-commits
   loses-commits: true
   when: { failover: [automatic], rpo: [minutes, seconds], replication: [by-need] }
-  then: { warn: { message: "You can lose committed transactions if the leader fails.", change: "If you can't accept this loss, let commits wait for a standby.", harm: serious, fix: { replication: sync } } }
+  then: { warn: { message: "You can lose committed transactions if the leader fails.", change: "If you can't accept this loss, let commits wait for a replica.", harm: serious, fix: { replication: sync } } }
   because: Replication is asynchronous, so the latest writes might exist only on the failed leader. You can lose up to maximum_lag_on_failover plus the WAL written within one ttl. When the old leader comes back, Patroni rewinds it, which discards those writes. To save those writes, copy the old leader's data directory before Patroni starts.
   sources: [patroni-replication]
 - id: synchronous-commits-wait
   when: { failover: [automatic], rpo: [zero], replication: [by-need, sync], host-failures: [one] }
-  then: { warn: { message: "Every commit waits for a standby.", harm: note } }
-  because: Each commit needs an extra round trip and a disk flush on the standby. If the standby fails, commits wait until PostgreSQL drops it (wal_sender_timeout). Patroni chooses another standby no later than one loop after the failed standby's key expires (ttl).
+  then: { warn: { message: "Every commit waits for a replica.", harm: note } }
+  because: Each commit needs an extra round trip and a disk flush on the replica. If the replica fails, commits wait until PostgreSQL drops it (wal_sender_timeout). Patroni chooses another replica no later than one loop after the failed replica's key expires (ttl).
   sources: [patroni-replication]
 - id: without-a-standby-one-copy
   loses-commits: true
   only-with-playbooks: true
   denies: rpo
   when: { failover: [automatic], rpo: [zero], replication: [by-need, sync, quorum], without-standby: [continue] }
-  then: { warn: { message: "If no standby is available, writes continue with a single copy.", change: "Monitor whether there is a synchronous standby (verify.yml checks this). If you'd rather stop writes when no standby is available, answer “Stop writing”.", harm: serious, fix: { without-standby: stop } } }
-  because: If the leader fails while it has no synchronous standby, no replica is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. The same risk exists for a few seconds after each failover, until Patroni's next loop chooses a standby. A commit can also be missing on the standby if the client cancels the wait (query timeout, Ctrl-C). Setting synchronous_commit to off or local carries the same risk.
+  then: { warn: { message: "If no replica is available, writes continue with a single copy.", change: "Monitor whether there is a synchronous replica (verify.yml checks this). If you'd rather stop writes when no replica is available, answer “Stop writing”.", harm: serious, fix: { without-standby: stop } } }
+  because: If the leader fails while it has no synchronous replica, no replica is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. The same risk exists for a few seconds after each failover, until Patroni's next loop chooses a replica. A commit can also be missing on the replica if the client cancels the wait (query timeout, Ctrl-C). Setting synchronous_commit to off or local carries the same risk.
   sources: [patroni-replication]
 - id: new-leader-commits-alone
   loses-commits: true
   denies: rpo
   when: { failover: [automatic], rpo: [zero], replication: [by-need, sync], without-standby: [continue] }
   then: { warn: { message: "A leader that fails just after taking over can lose commits.", change: "Answer “Stop writing” to close this gap. CHECKPOINT on a new leader returns once the risk is over.", harm: serious, fix: { without-standby: stop } } }
-  because: After a failover or switchover, commits only start to wait for the standby once the new leader's first checkpoint has finished. Patroni shows a synchronous standby before that, and would promote it. A lab run lost two commits this way.
+  because: After a failover or switchover, commits only start to wait for the replica once the new leader's first checkpoint has finished. Patroni shows a synchronous replica before that, and would promote it. A lab run lost two commits this way.
   sources: [postgresql-checkpointer]
 - id: sync-continues-alone
   loses-commits: true
   when: { failover: [automatic], replication: [sync], rpo: [minutes, seconds] }
-  then: { warn: { message: "A second failure can lose commits, because writes continue while no replica is available.", change: "Repair a failed standby at once.", harm: serious, fix: { replication: strict } } }
+  then: { warn: { message: "A second failure can lose commits, because writes continue while no replica is available.", change: "Repair a failed replica at once.", harm: serious, fix: { replication: strict } } }
   because: Strict quorum commit would close this gap. It needs Patroni 4, and a spare replica that isn't reserved for reports.
   sources: [patroni-replication]
 - id: quorum-commits-wait
@@ -223,23 +223,23 @@
   sources: [postgresql-backup]
 - id: strict-mode-needs-zero-loss
   when: { failover: [automatic], rpo: [seconds, minutes], replication: [by-need, sync, quorum], without-standby: [stop] }
-  then: { warn: { message: "Writes continue without a standby, because you accept some data loss.", change: "Answer “None” when asked how much data you can lose.", harm: serious, fix: { rpo: zero } } }
+  then: { warn: { message: "Writes continue without a replica, because you accept some data loss.", change: "Answer “None” when asked how much data you can lose.", harm: serious, fix: { rpo: zero } } }
   because: This answer only turns on strict mode if you allow no data loss.
   sources: [patroni-replication]
 - id: commits-wait-without-a-standby
   when: { failover: [automatic], rpo: [zero], replication: [by-need, sync, quorum], without-standby: [stop] }
   then: { warn: { message: "Writes stop while no replica is available. Synchronous commits also lowered throughput by 11–16% in our benchmark.", change: "To continue with a single copy, follow “Commits hang” in the zip. Turning off only synchronous_mode can erase data.", harm: serious, fix: { without-standby: continue } } }
-  because: Strict mode trades availability for durability. A commit can still be missing on the standby if the client cancels the wait or turns synchronous_commit off.
+  because: Strict mode trades availability for durability. A commit can still be missing on the replica if the client cancels the wait or turns synchronous_commit off.
   sources: [patroni-replication]
 - id: commits-wait-without-a-replica
   when: { failover: [automatic], replication: [strict] }
   then: { warn: { message: "Writes stop while no replica is available. Synchronous commits also lowered throughput by 11–16% in our benchmark.", change: "To continue with a single copy, follow “Commits hang” in the zip. Turning off only synchronous_mode can erase data.", harm: serious } }
-  because: Strict mode trades availability for durability. A commit can still be missing on the standby if the client cancels the wait or turns synchronous_commit off.
+  because: Strict mode trades availability for durability. A commit can still be missing on the replica if the client cancels the wait or turns synchronous_commit off.
   sources: [patroni-replication]
 - id: two-synchronous-standbys-wait-for-the-slower
   when: { failover: [automatic], rpo: [zero], replication: [by-need, sync], host-failures: [two] }
-  then: { warn: { message: "Every commit waits for the slower of two standbys.", change: "If you only need to survive one database host failure at a time, one synchronous standby is enough.", harm: note } }
-  because: Both standbys must confirm each commit, so the slower one determines the latency. If either standby fails, commits are briefly delayed. While only one standby is available, commits wait for just that standby.
+  then: { warn: { message: "Every commit waits for the slower of two replicas.", change: "If you only need to survive one database host failure at a time, one synchronous replica is enough.", harm: note } }
+  because: Both replicas must confirm each commit, so the slower one determines the latency. If either replica fails, commits are briefly delayed. While only one replica is available, commits wait for just that replica.
   sources: [patroni-replication]
 - id: short-rto-on-slow-storage
   denies: rto
@@ -345,7 +345,7 @@
 - id: paused-machine-can-hold-the-address
   loses-commits: true
   when: { failover: [automatic], design: [simple], rpo: [minutes, seconds], replication: [by-need] }
-  then: { warn: { message: "A leader that was paused and resumed can briefly accept writes that will be lost.", change: "Let commits wait for a standby, or prevent your hypervisor from pausing machines.", fix: { replication: sync } } }
+  then: { warn: { message: "A leader that was paused and resumed can briefly accept writes that will be lost.", change: "Let commits wait for a replica, or prevent your hypervisor from pausing machines.", fix: { replication: sync } } }
   because: When the old leader resumes, it still has its open sessions. In a test without synchronous mode, the old leader accepted writes for 0.4 s, and those writes were lost.
   sources: [drills]
 - id: updates-wait-for-somebody
@@ -465,8 +465,8 @@
 - id: strict-mode-needs-three-copies
   denies: host-failures
   when: { rpo: [zero], without-standby: [stop], hosts: [two-and-witness] }
-  then: { suggest: { message: "In strict mode, the cluster needs a third database host to stay available.", change: "Add a database host, or allow writes without a standby.", fix: { without-standby: continue } } }
-  because: Writes can stop whenever the leader or its only standby is down.
+  then: { suggest: { message: "In strict mode, the cluster needs a third database host to stay available.", change: "Add a database host, or allow writes without a replica.", fix: { without-standby: continue } } }
+  because: Writes can stop whenever the leader or its only replica is down.
   sources: [patroni-replication]
 - id: strict-sla-needs-people
   denies: availability

@@ -25,7 +25,7 @@
 - question: without-standby
   place: follow-up
   when: { rpo: [zero] }
-  label: Without a standby
+  label: Without a replica
   derive:
     from: rpo
     note: from your limit for data loss, your hosts and the replication mode

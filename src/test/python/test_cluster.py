@@ -67,7 +67,7 @@ class ClusterTests(HostTest):
         self.assertEqual(cluster.candidate(), "pg2")
 
     def test_a_chosen_member_must_be_able_to_take_over(self) -> None:
-        with self.assertRaisesRegex(Failure, "only a synchronous standby can. Choose pg2"):
+        with self.assertRaisesRegex(Failure, "only a synchronous replica can. Choose pg2"):
             cluster.candidate("pg3")
         self.shared.clear()
         self.members["pg2"]["role"] = "replica"
@@ -101,7 +101,7 @@ class ClusterTests(HostTest):
 
     def test_no_member_takes_over_without_a_synchronous_standby(self) -> None:
         self.members["pg2"]["role"] = "replica"
-        with self.assertRaisesRegex(Failure, "no synchronous standby"):
+        with self.assertRaisesRegex(Failure, "no synchronous replica"):
             cluster.candidate()
 
     def test_a_member_that_lags_too_much_does_not_take_over(self) -> None:

@@ -41,7 +41,7 @@ class StatusTests(StatusTest):
         del self.followers[0]
         self.seen["pg2"]["stopped"] = ["patroni.service"]
         self.members["pg2"].clear()
-        self.expect("pg2 is stopped", "NOT.*no replica.*pg3 isn't a synchronous standby")
+        self.expect("pg2 is stopped", "NOT.*no replica.*pg3 isn't a synchronous replica")
 
     def test_an_asynchronous_replica_must_be_close_enough(self) -> None:
         self.config["synchronous_mode"] = False

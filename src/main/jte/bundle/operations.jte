@@ -150,7 +150,7 @@ ${cluster.plan().haproxy() == null ? "" : "- HAProxy: `http://127.0.0.1:" + Port
 These conditions are worth an alert:
 
 - `pg-ha-cluster healthy` or `${cluster.etcdctlByName()} endpoint health --cluster` fails.
-${cluster.plan().synchronous().on() ? "- No member is a `" + cluster.plan().synchronous().standbyRole() + "` in `hactl list`. Commits then " + (cluster.plan().synchronous().strict() ? "hang" : "don't wait for a standby") + ", and no replica can take over.\n" : ""}- A service isn't active, a unit has failed, or a disk is filling up.
+${cluster.plan().synchronous().on() ? "- No member is a `" + cluster.plan().synchronous().standbyRole() + "` in `hactl list`. Commits then " + (cluster.plan().synchronous().strict() ? "hang" : "don't wait for a replica") + ", and no replica can take over.\n" : ""}- A service isn't active, a unit has failed, or a disk is filling up.
 - A slot in `pg_replication_slots` has a `wal_status` of `unreserved` or `lost`.
 @if(!cluster.single())
 - A replica's `replay_lag` in `pg_stat_replication` reaches several minutes.

@@ -4,7 +4,7 @@
 !{var v2 = cluster.platform().etcdApi() == EtcdApi.V2;}
 ### Most etcd members are lost for good
 
-Recovery wasn't tested with these files. First, back up `/var/lib/etcd` and the remaining databases. An empty etcd has no record of which standby confirmed the last commits, so any member could become the leader. Then follow "Disaster recovery" in ${v2 ? "the v2 admin guide for your etcd version. The chapter of that name in the operations guide doesn't cover Patroni's keys" : "the operations guide for your etcd version"}.
+Recovery wasn't tested with these files. First, back up `/var/lib/etcd` and the remaining databases. An empty etcd has no record of which replica confirmed the last commits, so any member could become the leader. Then follow "Disaster recovery" in ${v2 ? "the v2 admin guide for your etcd version. The chapter of that name in the operations guide doesn't cover Patroni's keys" : "the operations guide for your etcd version"}.
 
 @if(!v2)
 @if(!cluster.platform().has("patroni", "4.1"))

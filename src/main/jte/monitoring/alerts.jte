@@ -100,7 +100,7 @@ groups:
           @elseif(cluster.plan().shape().hasReportingReplica())
           summary: "No replica can take over from {{ $labels.host }}. Commits are waiting, unless the reporting replica confirms them."
           @else
-          summary: "Commits on {{ $labels.host }} are waiting for a synchronous standby. Start a replica."
+          summary: "Commits on {{ $labels.host }} are waiting for a synchronous replica. Start one."
           @endif
       @endif
       - alert: ReplicaLags

@@ -191,7 +191,7 @@ postgresql:
   pre_promote: /usr/local/sbin/pg-ha-may-promote
   @endif
   @if(host.plan().synchronous().strict())
-  # Keeps ${StrictMode.SETTING} in effect, so that a new leader's first commits wait for a standby too.
+  # Keeps ${StrictMode.SETTING} in effect, so that a new leader's first commits wait for a replica too.
   # Patroni would remove that setting from the parameters below. These callbacks replace any that are stored in etcd.
   callbacks:
     @for(String action : new String[] {"on_start", "on_restart", "on_reload", "on_role_change"})
@@ -256,7 +256,7 @@ watchdog:
 tags:
   @if(Reporting.isOn(host))
   # The reporting replica lags on purpose. This replica only serves reporting queries and never becomes the leader.
-  # Patroni doesn't choose it as a synchronous standby, but in strict mode it confirms commits if no other replica can.
+  # Patroni doesn't choose it as a synchronous replica, but in strict mode it confirms commits if no other replica can.
   @endif
   nofailover: ${Reporting.isOn(host)}
   noloadbalance: ${Reporting.isOn(host)}

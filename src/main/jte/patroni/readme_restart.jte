@@ -19,10 +19,10 @@ If the host runs HAProxy, all sessions that pass through it drop.@if(cluster.kee
 
 @endif
 @if(cluster.plan().synchronous().quorum())
-Commits continue as long as ${cluster.plan().synchronous().nodeCount() == 1 ? "another member is" : "two other members are"} listed as `Quorum Standby`. Otherwise they wait until Patroni has removed the host from the quorum.${cluster.plan().synchronous().strict() ? " If no standby is left, they wait until the host is back." : ""}
+Commits continue as long as ${cluster.plan().synchronous().nodeCount() == 1 ? "another member is" : "two other members are"} listed as `Quorum Standby`. Otherwise they wait until Patroni has removed the host from the quorum.${cluster.plan().synchronous().strict() ? " If no replica is left, they wait until the host is back." : ""}
 
 @elseif(cluster.plan().synchronous().on())
-If the host is a `Sync Standby`, commits wait until Patroni ${cluster.plan().synchronous().strict() ? "has replaced it. If no other standby is left, they wait until the host is back" : "has replaced or removed it"}.
+If the host is a `Sync Standby`, commits wait until Patroni ${cluster.plan().synchronous().strict() ? "has replaced it. If no other replica is left, they wait until the host is back" : "has replaced or removed it"}.
 
 @endif
 1. Run `pg-ha-cluster healthy` on a database host@if(cluster.existingEtcd()). Continue only when it reports no problem.@else and `${cluster.etcdctlByName()} endpoint health --cluster` on an etcd host. Continue only when neither command reports a problem.@endif Otherwise, the reboot could stop the cluster or interrupt a rewind.

@@ -6,7 +6,7 @@ Make the best replica the leader, or choose the member with `-e to=HOST`:
 
     ansible-playbook switchover.yml
 
-The playbook refuses unless the cluster is healthy and that member has caught up. Afterwards, it prints the time until commits flowed steadily.${cluster.plan().synchronous().quorum() ? " Any `Quorum Standby` in `hactl list` can take over." : cluster.plan().synchronous().on() ? " Only a synchronous standby can take over, and Patroni chooses those, so `to` must name a `Sync Standby` from `hactl list`." : ""} `site.yml` and `update.yml` switch over in the same way.
+The playbook refuses unless the cluster is healthy and that member has caught up. Afterwards, it prints the time until commits flowed steadily.${cluster.plan().synchronous().quorum() ? " Any `Quorum Standby` in `hactl list` can take over." : cluster.plan().synchronous().on() ? " Only a synchronous replica can take over, and Patroni chooses those, so `to` must name a `Sync Standby` from `hactl list`." : ""} `site.yml` and `update.yml` switch over in the same way.
 
 @if(cluster.plan().shape().holdsClients())
 **Clients of the pooled port ${cluster.writePort()} only wait,** because PgBouncer holds them. Other connections to the leader drop once, as do read sessions on the replica that takes over. Writes stop for a few seconds.
@@ -21,13 +21,13 @@ All connections drop once, and writes stop for a few seconds.
 
 @endif
 @if(cluster.plan().synchronous().strict())
-The new leader's commits wait for a standby from the start. `${StrictMode.SETTING}` ensures that, and `verify.yml` checks it.
+The new leader's commits wait for a replica from the start. `${StrictMode.SETTING}` ensures that, and `verify.yml` checks it.
 
 @elseif(cluster.plan().synchronous().quorum())
-**The new leader's commits usually wait for a standby from the start.** If that member was busy with a checkpoint when it was promoted, they only wait once the checkpoint has finished. If the new leader fails before then, the latest commits can be lost. Files with strict mode close this gap.
+**The new leader's commits usually wait for a replica from the start.** If that member was busy with a checkpoint when it was promoted, they only wait once the checkpoint has finished. If the new leader fails before then, the latest commits can be lost. Files with strict mode close this gap.
 
 @elseif(cluster.plan().synchronous().on())
-**After any change of leader, commits only start to wait for the standby once the new leader has finished its first checkpoint,** even if `hactl list` already shows a `Sync Standby`. If the new leader fails before then, the latest commits can be lost. `CHECKPOINT` on the leader returns once that time is over. Files with strict mode close this gap.
+**After any change of leader, commits only start to wait for the replica once the new leader has finished its first checkpoint,** even if `hactl list` already shows a `Sync Standby`. If the new leader fails before then, the latest commits can be lost. `CHECKPOINT` on the leader returns once that time is over. Files with strict mode close this gap.
 
 @endif
 **Without Ansible,** run this on a database host. It drops all connections.

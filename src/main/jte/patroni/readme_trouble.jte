@@ -25,7 +25,7 @@ Once the replicas stream again, run `site.yml` to return to strict mode.
 If the cluster had no leader for more than ${2 * cluster.plan().patroni().ttl()} s, a replica can stop once with `PANIC: could not open file "pg_wal/…"`. It restarts by itself, and commits wait until then.
 @endif
 
-While Patroni has no standby to name, any replication client can confirm commits. That includes `pg_receivewal`, a logical subscriber and a standby site. Writes then continue, but no replica can take over. `verify.yml` reports this${cluster.addOns().monitoring() ? ", and the alert `NoSynchronousStandby` fires" : ""}.
+While Patroni has no replica to name, any replication client can confirm commits. That includes `pg_receivewal`, a logical subscriber and a standby site. Writes then continue, but no replica can take over. `verify.yml` reports this${cluster.addOns().monitoring() ? ", and the alert `NoSynchronousStandby` fires" : ""}.
 @if(cluster.plan().synchronous().quorum())
 
 Until a new cluster has its first replica, Patroni 4.1.4 writes the invalid value `ANY None (*)`. PostgreSQL then logs `contains errors` at each reload, which stops once a replica joins.

@@ -63,7 +63,7 @@
           a shutdown. Everything on that host stops immediately, and the host reboots. To continue, add -e really=yes.
         quiet: true
 
-    # After a recent change of leader, commits might only start to wait for the standby once its checkpoint has finished.
+    # After a recent change of leader, commits might only start to wait for the replica once its checkpoint has finished.
     - name: Write a checkpoint on the leader
       ansible.builtin.command: runuser -u postgres -- psql -Xqc CHECKPOINT
       args:

@@ -112,7 +112,7 @@ class Election:
     def missing_votes(self, member: Member) -> str:
         listed = self.is_listed(member.name)
         if self.config["synchronous_mode"] != "quorum":
-            return "" if listed else "isn't a synchronous standby"
+            return "" if listed else "isn't a synchronous replica"
         voters = [other for other in self.members if other is not member and self.is_listed(other.name)]
         # A member outside the quorum needs one more vote. The last leader needs none.
         needed = self.keys["quorum"] + (not listed)

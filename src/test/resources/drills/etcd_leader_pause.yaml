@@ -1,6 +1,6 @@
 what: >-
   The etcd leader's host freezes for 2 s, then for 4 s once the cluster has recovered. If that host also runs
-  PostgreSQL, it is the synchronous standby.
+  PostgreSQL, it is the synchronous replica.
 runs: 5
 prepare:
   - { lead-etcd: replica }

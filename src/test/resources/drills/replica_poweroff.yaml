@@ -1,4 +1,4 @@
-what: A replica (the synchronous standby, if there is one) loses power.
+what: A replica (the synchronous replica, if there is one) loses power.
 runs: 1
 steps:
   - { power-off: replica }

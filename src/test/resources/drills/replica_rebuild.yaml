@@ -1,5 +1,5 @@
 what: >-
-  A replica (the synchronous standby, if there is one) is rebuilt over a 50 Mbit/s link while applications keep
+  A replica (the synchronous replica, if there is one) is rebuilt over a 50 Mbit/s link while applications keep
   writing.
 runs: 5
 prepare:

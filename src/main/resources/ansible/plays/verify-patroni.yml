@@ -9,7 +9,7 @@
         ca_path: "{{ topology.authority or omit }}"
         return_content: true
       register: cluster
-      # Patroni chooses the synchronous standby once per loop.
+      # Patroni chooses the synchronous replica once per loop.
       until: >-
         not topology.replication.synchronous or topology.paired and site_role.stdout == 'standby' or cluster.json.members | selectattr('role', 'in', ['sync_standby', 'quorum_standby']) | length >= topology.replication.standbys
       retries: "{{ topology.patroni.loop_wait }}"
@@ -80,12 +80,12 @@
         fail_msg: "PostgreSQL on this host needs a restart. Run site.yml. {{ waits.stderr }}"
         quiet: true
 
-    # Without a synchronous standby, the leader commits without waiting for a replica, and no other
+    # Without a synchronous replica, the leader commits without waiting for a replica, and no other
     # member can take over.
-    - name: Synchronous standbys confirm every write
+    - name: Synchronous replicas confirm every write
       ansible.builtin.assert:
         that: topology.paired and site_role.stdout == 'standby' or cluster.json.members | selectattr('role', 'in', ['sync_standby', 'quorum_standby']) | length >= topology.replication.standbys
-        fail_msg: Too few synchronous standbys are confirming writes. See hactl list.
+        fail_msg: Too few synchronous replicas are confirming writes. See hactl list.
         quiet: true
       when: topology.replication.synchronous
 
@@ -97,14 +97,14 @@
       changed_when: false
       when: topology.replication.commits_wait
 
-    - name: Commits wait for a standby
+    - name: Commits wait for a replica
       ansible.builtin.assert:
         that: commit_mode.stdout not in ["off", "local"]
         fail_msg: synchronous_commit is {{ commit_mode.stdout }} on this host, unlike in the files. status.yml prints the command that helps.
         quiet: true
       when: topology.replication.commits_wait
 
-    - name: Read which standbys a commit would wait for
+    - name: Read which replicas a commit would wait for
       ansible.builtin.command:
         cmd: runuser -u postgres -- psql -XAtqc "SHOW synchronous_standby_names"
         chdir: /

@@ -179,12 +179,12 @@ def candidate(wanted: str = "") -> str:
     # A standby cluster ignores synchronous mode.
     if leader["role"] == "leader" and ask("/config").get("synchronous_mode") and not confirmed:
         raise Failure(
-            f"there is no synchronous standby at the moment, so no member can take over from {leader['name']}"
+            f"there is no synchronous replica at the moment, so no member can take over from {leader['name']}"
         )
     able = confirmed or others
     best = min(able, key=lambda member: (member["name"] != wanted, member["lag"], member["name"]))
     if wanted not in ("", best["name"]):
-        reason = "only a synchronous standby can" if confirmed else "it has the nofailover tag"
+        reason = "only a synchronous replica can" if confirmed else "it has the nofailover tag"
         raise Failure(f"{wanted} can't take over, because {reason}. Choose {' or '.join(one['name'] for one in able)}")
     if best["lag"] > MOST_LAG:
         raise Failure(f"{best['name']} lags by {best['lag']} bytes: wait until it has caught up")

@@ -113,7 +113,7 @@ class Check:
         if self.source["version"] > self.cluster["version"]:
             yield f"The source is newer than the cluster. Build the cluster with PostgreSQL {self.source['version']}."
         if self.source["standby"]:
-            yield "The source is a standby. Put its primary into secrets/source."
+            yield "The source is a replica. Put its primary into secrets/source."
         if rights := self.source["missing_rights"]:
             yield f"The login in secrets/source can't close the source. Grant it the roles {listed(rights)}."
         if names := self.source["subscriptions"]:

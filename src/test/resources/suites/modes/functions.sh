@@ -18,7 +18,7 @@ use() {
 	echo "$1" >~/mode
 }
 
-# Each case harms the replica that matters most: the synchronous standby, or else the best candidate.
+# Each case harms the replica that matters most: the synchronous replica, or else the best candidate.
 choose() {
 	within 400 whole
 	first=$(leader) harmed=$(candidate)

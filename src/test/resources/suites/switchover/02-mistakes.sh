@@ -4,7 +4,7 @@ refused 'Did you mean to' play switchover.yml -e candidate=pg2
 refused 'finishes by itself' play switchover.yml -e cancel=yes
 refused 'Enter a number of seconds' play switchover.yml -e drain=5s
 refused 'without --limit' play switchover.yml --limit "$(spare)"
-refused 'only a synchronous standby can' play switchover.yml -e to="$(spare)"
+refused 'only a synchronous replica can' play switchover.yml -e to="$(spare)"
 says 'is the leader already' play switchover.yml -e to="$first"
 
 start_pgbench

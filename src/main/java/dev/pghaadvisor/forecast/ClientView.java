@@ -70,9 +70,7 @@ final class ClientView {
 									? "If no host is healthy, some load balancers send traffic to any host. A few writes then fail "
 											+ "with 25006 (read-only)."
 									: NO_READ_ONLY);
-			case REPLICA_POWEROFF -> (synchronous
-					? "If the replica was the synchronous standby, commits hang until Patroni removes it from that "
-							+ "role. The commits then complete. "
+			case REPLICA_POWEROFF -> (synchronous ? sees("sync-replica") + " The commits then complete. "
 					: (full && shape.entryOnDatabaseHosts()) ? sees("leader-commits") + " "
 							: "Writers notice nothing. ")
 					+ reads(full);

@@ -2,6 +2,7 @@ package dev.pghaadvisor.forecast;
 
 import dev.pghaadvisor.plan.settings.HaproxyTimers;
 import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 import static dev.pghaadvisor.forecast.Outage.bounded;
@@ -81,9 +82,7 @@ record EntryPointOutages(FailoverSteps steps, boolean stalls) {
 				+ " attempt in progress retransmits its SYN after 1 s.")
 			.formatted(seconds(wait.worst()));
 		if (this.steps.entryBesideDatabase() && this.stalls) {
-			return bounded(moved.with(this.steps.standbyDropped()),
-					how + " The forecast assumes that a synchronous standby was on the same host. Commits then hang "
-							+ "until PostgreSQL and Patroni drop that standby.");
+			return bounded(moved.with(this.steps.standbyDropped()), how + " " + Messages.text("outage.sync-beside"));
 		}
 		return bounded(moved, how);
 	}

@@ -170,8 +170,7 @@ public final class Forecasts {
 		}
 		Span loop = new Span(0, 1, outages.steps().patroni().loopWait());
 		if (!mode.quorum()) {
-			return Outage.bounded(outage.span().then(loop), outage.how()
-					+ " In strict mode, commits also wait until a standby is replicating from the leader.");
+			return Outage.bounded(outage.span().then(loop), outage.how() + " " + Messages.text("outage.strict-waits"));
 		}
 		if (scenario == Scenario.REPLICA_POWEROFF || scenario == Scenario.REPLICA_REBUILD) {
 			return outage;

@@ -155,7 +155,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		Span next = this.steps.raceWithTimeout().then(this.steps.arrivalAfterAbsence());
 		if (this.synchronous.on()) {
 			return bounded(this.steps.keyExpiryWithHost().then(next),
-					"Commits hang immediately because no standby acknowledges them. " + LIKE_HOST_FAILURE);
+					Messages.text("outage.unconfirmed") + " " + LIKE_HOST_FAILURE);
 		}
 		PatroniTimers timers = this.steps.patroni();
 		double asks = this.failsafe ? SILENT_PEERS : 0;
@@ -191,14 +191,14 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		if (hasSpare()) {
 			return spareConfirms();
 		}
-		return this.synchronous.on() ? bounded(this.steps.standbyDropped(),
-				("If the replica was a synchronous standby, commits hang until Patroni drops it. Patroni "
-						+ "reacts within loop_wait = %2$d s after %1$s. Other replicas don't delay commits.")
-					.formatted(this.steps.walSenderTimesOut()
-							? "PostgreSQL disconnects the standby, which takes up to %d s (wal_sender_timeout)"
-								.formatted(this.steps.replicationTimeout())
-							: "the standby's key in etcd expires, which takes up to %d s (ttl)".formatted(timers.ttl()),
-							timers.loopWait()))
+		return this.synchronous.on()
+				? bounded(this.steps.standbyDropped(),
+						Messages.text("outage.sync-dropped") + " "
+								+ (this.steps.walSenderTimesOut()
+										? Messages.text("outage.sync-dropped.disconnect", timers.loopWait(),
+												this.steps.replicationTimeout())
+										: Messages.text("outage.sync-dropped.expiry", timers.loopWait(), timers.ttl()))
+								+ " Other replicas don't delay commits.")
 				: bounded(new Span(0, 0, 0.5), "Writes don't wait for replicas.");
 	}
 
@@ -247,8 +247,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		boolean mistaken = this.steps.platform().etcdApi() == EtcdApi.V3;
 		return bounded(mistaken ? pause.with(new Span(0, 0, this.steps
 			.restartedByMistake())) : pause, "The other etcd members elect a new leader within 2 s" + (confirms
-					? ". The forecast assumes that the paused host is also a synchronous standby, so commits wait 4"
-							+ " s until it resumes. If the synchronous standby is on another host, commits aren't delayed."
+					? ". " + Messages.text("outage.sync-paused")
 					: ", and Patroni keeps retrying long enough to outlast the election."
 							+ (this.steps.etcdBesideDatabase()
 									? " The replica on that host is paused too, but writes don't wait for it." : ""))
@@ -264,9 +263,9 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		if (hasSpare()) {
 			return spareConfirms();
 		}
-		return this.synchronous.on() ? bounded(this.steps.noticed().then(new Span(0, 0.3, 1)),
-				"If the replica was a synchronous standby, commits wait up to loop_wait = %d s until Patroni picks another standby."
-					.formatted(this.steps.patroni().loopWait()))
+		return this.synchronous.on()
+				? bounded(this.steps.noticed().then(new Span(0, 0.3, 1)),
+						Messages.text("outage.sync-rebuilt", this.steps.patroni().loopWait()))
 				: bounded(new Span(0, 0, 0.5),
 						"Writes don't wait for the replica. Until the rebuild finishes, the cluster has one fewer "
 								+ "copy of the data.");
@@ -290,14 +289,12 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		}
 		if (this.synchronous.nodeCount() == 1) {
 			return new Outage(back, true,
-					("etcd keeps its quorum, but the remaining standbys haven't acknowledged every commit. No "
-							+ "standby is promoted until one of the two failed hosts is back. Writes resume %s to %s s "
-							+ "later, assuming that hosts boot in 1–4 s.")
-						.formatted(seconds(back.best()), seconds(back.worst())));
+					Messages.text("outage.none-confirmed")
+							+ (" Writes resume %s to %s s " + "later, assuming that hosts boot in 1–4 s.")
+								.formatted(seconds(back.best()), seconds(back.worst())));
 		}
-		return hostFailed(this.synchronous.on()
-				? " Two standbys acknowledge every commit, so the surviving standby can take over."
-				: " Another replica takes over.");
+		return hostFailed(
+				this.synchronous.on() ? " " + Messages.text("outage.two-confirm") : " Another replica takes over.");
 	}
 
 	/**
@@ -308,9 +305,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		Span once = hostFailed("").span();
 		Span longer = new Span(once.best(), once.expected() + this.steps.patroni().loopWait() / 6.0, once.worst());
 		return bounded(longer, "The leader's host fails twice. The forecast shows the longer of the two outages. "
-				+ (this.synchronous.on()
-						? "If the new leader fails before it has a synchronous standby, writes stop until its host is back. "
-						: "")
+				+ (this.synchronous.on() ? Messages.text("outage.before-sync") + " " : "")
 				+ ((this.synchronous.on() && !this.synchronous.strict())
 						? "If it fails before its first checkpoint has finished, the latest commits can be lost. " : "")
 				+ "If the first host is still down, the outage is the same as when both hosts fail together. If"

@@ -225,7 +225,7 @@ public record Brief(Report view) {
 
 	/** Explains the terms in a text, except programs that this cluster doesn't run. */
 	public List<Term> terms(String text) {
-		return Term.in(text, String.join(" ", machines().keySet()), this.view.single());
+		return Term.in(text, String.join(" ", machines().keySet()), this.view);
 	}
 
 	private boolean isTask(Notice notice) {

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 
-import dev.pghaadvisor.forecast.OutageFigures;
+import dev.pghaadvisor.advice.OutageFigures;
 
 /** Yearly downtime in seconds: the allowed budget and the estimate. */
 public record Budget(String target, double allowedSeconds, double machineSeconds, double peopleSeconds, String percent,

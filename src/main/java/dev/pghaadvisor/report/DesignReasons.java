@@ -11,6 +11,7 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.questionnaire.Answer;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Named;
@@ -151,8 +152,10 @@ public record DesignReasons(List<Topic> topics, Message ranking, boolean compare
 		boolean met = verdicts.stream().allMatch(Requirement::met);
 		return switch (topic.id()) {
 			case "workload" -> Message.of("follows.workload");
-			case "sla" ->
-				Message.of(met ? (shape.single() ? "follows.sla.by-hand" : "follows.sla.met") : "follows.sla.unmet");
+			case "sla" -> Message.of(!met ? "follows.sla.unmet"
+					: shape.single() ? "follows.sla.by-hand"
+							: (recommendation.advice().settings().value(Standby.CHOICE) == Standby.SITE)
+									? "follows.sla.met-for-hosts" : "follows.sla.met");
 			case "read-scaling" -> reason(verdicts.stream(), "read-scaling").orElse(Message.of("follows.no-reads"));
 			case "failure-tolerance" -> reason(verdicts.stream().filter(Requirement::met), "host-failures")
 				.orElse(Message.of("follows.failure-stops-writes"));

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.forecast.OutageFigures;
+import dev.pghaadvisor.advice.OutageFigures;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Message;
 import tools.jackson.databind.json.JsonMapper;

@@ -8,13 +8,13 @@ import java.util.Objects;
 import java.util.Optional;
 
 import dev.pghaadvisor.advice.DesignForecast;
+import dev.pghaadvisor.advice.OutageFigures;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.OutageBound;
-import dev.pghaadvisor.forecast.OutageFigures;
 import dev.pghaadvisor.forecast.ServerLoss;
 import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.plan.ClusterPlan;

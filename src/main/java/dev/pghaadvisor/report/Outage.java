@@ -2,7 +2,7 @@ package dev.pghaadvisor.report;
 
 import java.util.List;
 
-import dev.pghaadvisor.forecast.OutageFigures;
+import dev.pghaadvisor.advice.OutageFigures;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**

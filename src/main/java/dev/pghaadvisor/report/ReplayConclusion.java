@@ -12,7 +12,7 @@ import dev.pghaadvisor.text.Message;
 /** Says in plain words how the two sides of a replay differ. */
 public final class ReplayConclusion {
 
-	/** The runs of one setup differ by more than this. */
+	/** A judgement: when a leader fails, the runs of one setup differ by more. */
 	private static final int SAME_SECONDS = 4;
 
 	private ReplayConclusion() {

@@ -76,6 +76,13 @@ public interface Report {
 
 	String rulesVersion();
 
+	/**
+	 * Returns whether a frozen layout shows this report, with the words of its release.
+	 */
+	default boolean hasEarlierLayout() {
+		return false;
+	}
+
 	String generatorVersion();
 
 	Alternatives alternatives();

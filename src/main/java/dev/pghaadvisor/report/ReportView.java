@@ -174,10 +174,15 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return this.schema < 12;
 	}
 
+	@Override
+	public boolean hasEarlierLayout() {
+		return this.schema <= EarlierReports.LAST_WITHOUT_OPENING;
+	}
+
 	/** The template that lays this report out. */
 	public String layout() {
 		return (this.schema <= EarlierReports.LAST_SCHEMA) ? "report/earlier"
-				: (this.schema <= EarlierReports.LAST_WITHOUT_OPENING) ? "report/earlier-document" : "report/document";
+				: hasEarlierLayout() ? "report/earlier-document" : "report/document";
 	}
 
 	@Override

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 import dev.pghaadvisor.advice.DesignForecast;
+import dev.pghaadvisor.advice.OutageFigures;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Forecast;
-import dev.pghaadvisor.forecast.OutageFigures;
 import dev.pghaadvisor.forecast.ReplicaReads;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;

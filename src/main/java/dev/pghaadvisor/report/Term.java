@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.text.Messages;
+
 /**
  * A technical term, explained in one sentence.
  *
@@ -11,6 +13,12 @@ import java.util.stream.Stream;
  * @param program whether the term is the name of a program, which a cluster might not run
  */
 public record Term(Pattern words, boolean program, String meaning) {
+
+	private static final Term SYNCHRONOUS = of("a?synchronous", false, Messages.text("term.synchronous"));
+
+	/** Earlier reports call a synchronous replica a standby. */
+	private static final Term EARLIER = of("a?synchronous|standby", false,
+			"With synchronous replication, each commit waits until a replica (the standby) confirms it.");
 
 	private static final List<Term> ALL = List.of(
 			of("simple design", false,
@@ -25,9 +33,7 @@ public record Term(Pattern words, boolean program, String meaning) {
 			of("pgBackRest", true, "pgBackRest takes and restores backups."),
 			of("virtual IP|VIP", false, "A virtual IP (VIP) is an address that can move between hosts."),
 			of("failovers?", false, "In a failover, a replica replaces the failed leader."),
-			of("switchovers?", false, "A switchover is a planned change of leader."),
-			of("a?synchronous|standby", false,
-					"With synchronous replication, each commit waits until a replica (the standby) confirms it."),
+			of("switchovers?", false, "A switchover is a planned change of leader."), SYNCHRONOUS,
 			of("WAL", false, "WAL is PostgreSQL's log of changes, which replicas replay."),
 			of("ttl", false, "The ttl is how long the cluster waits for an unresponsive leader."),
 			of("quorum(?! commit)", false, "A quorum is more than half of the votes."),
@@ -43,15 +49,16 @@ public record Term(Pattern words, boolean program, String meaning) {
 
 					of("standby", false, "A standby is a copy that follows the first server."),
 					of("WAL", false, "WAL is PostgreSQL's log of changes.")),
-			ALL.stream().filter((term) -> !term.isIn("Patroni etcd failover standby WAL")))
+			ALL.stream().filter((term) -> !term.isIn("Patroni etcd failover synchronous WAL")))
 		.toList();
 
 	private static Term of(String words, boolean program, String meaning) {
 		return new Term(Pattern.compile("\\b(" + words + ")\\b", Pattern.CASE_INSENSITIVE), program, meaning);
 	}
 
-	static List<Term> in(String text, String programs, boolean single) {
-		return (single ? FOR_ONE_SERVER : ALL).stream()
+	static List<Term> in(String text, String programs, Report report) {
+		return (report.single() ? FOR_ONE_SERVER : ALL).stream()
+			.map((term) -> (report.hasEarlierLayout() && term.equals(SYNCHRONOUS)) ? EARLIER : term)
 			.filter((term) -> term.isIn(text) && (!term.program() || term.isIn(programs)))
 			.toList();
 	}

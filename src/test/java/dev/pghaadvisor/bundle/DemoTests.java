@@ -6,9 +6,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Demo;
+import dev.pghaadvisor.advice.OutageFigures;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
-import dev.pghaadvisor.forecast.OutageFigures;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.settings.Watchdog;

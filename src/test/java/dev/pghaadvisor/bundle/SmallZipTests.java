@@ -46,7 +46,7 @@ class SmallZipTests {
 	 * Patroni's sources, a name in the user's own dnf setup, and a script of
 	 * postgresql-common.
 	 */
-	private static final Pattern ELSEWHERE = Pattern.compile("(ha|api|config|rewind)[.]py|apt[.]postgresql[.]org[.]sh");
+	private static final Pattern ELSEWHERE = Pattern.compile("(ha|api|config|rewind|settings)[.]py|database[.]yml|apt[.]postgresql[.]org[.]sh");
 
 	/**
 	 * The lines that only the full bundle's programs need, and the playbooks' way to the

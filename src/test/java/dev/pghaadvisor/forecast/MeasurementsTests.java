@@ -93,7 +93,7 @@ class MeasurementsTests {
 		Evidence far = evidence(new Timers(30, 10, 10, 60, false, 0, false, false, ""), poweroff());
 		Measurements both = Measurements
 			.of(Map.of("debian-13-simple-3.json", far, "debian-13-simple-3-two.json", near));
-		assertThat(said(Scenario.LEADER_POWEROFF, TIMERS, both, false)).contains("two synchronous standbys");
+		assertThat(said(Scenario.LEADER_POWEROFF, TIMERS, both, false)).contains("two synchronous replicas");
 	}
 
 	@Test

@@ -2,8 +2,8 @@ package dev.pghaadvisor.report;
 
 import java.util.List;
 
+import dev.pghaadvisor.advice.OutageFigures;
 import dev.pghaadvisor.advice.Recommendations;
-import dev.pghaadvisor.forecast.OutageFigures;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -32,7 +32,7 @@ class FourAnswersTests {
 				Arguments.of("Writes resume", Reply.YES, PATRONI + "tags:\n  nofailover: true\n" + HAPROXY),
 				Arguments.of("replicate", Reply.NO, PATRONI.replace("10.4.0.0/24", "127.0.0.1/32") + HAPROXY),
 				Arguments.of("patronictl list", Reply.UNKNOWN, STRICT),
-				Arguments.of("no spare standby", Reply.NO, STRICT + TWO),
+				Arguments.of("no spare replica", Reply.NO, STRICT + TWO),
 				Arguments.of("Writes resume", Reply.YES, STRICT + HAPROXY),
 				Arguments.of("writes to replicas", Reply.NO,
 						PATRONI + HAPROXY.replace("httpchk GET /primary", "tcp-check\n  tcp-check connect port 5432")),

@@ -59,7 +59,7 @@ class UnderstoodLinesTests {
 					NO | no WAL | PROXY | db[23].*yml | \\z | tags: {nostream: true}~
 					YES | resume | PROXY | db3.*yml | \\z | tags: {nostream: true}~
 					NO | excludes | VIP_ON_LEADER | db[23].*yml | \\z | tags: {failover_priority: 0}~
-					NO | synchronous standby | PROXY | config.yml | ttl: 30 | ttl: 30~    synchronous_mode: true~tags: {nosync: true}
+					NO | synchronous replica | PROXY | config.yml | ttl: 30 | ttl: 30~    synchronous_mode: true~tags: {nosync: true}
 					YES | resume | PROXY | config.yml | \\z | tags: {nosync: true}~
 					NO | different virtual | VIP_ON_LEADER | db1.*keepalived | 2.100 | 2.101
 					NO | different virtual | VIP_MANAGER | db1.*manager | 2.100 | 2.101

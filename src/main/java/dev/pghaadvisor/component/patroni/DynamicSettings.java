@@ -8,6 +8,7 @@ import dev.pghaadvisor.bundle.Value;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * The settings shared by all Patroni members, each with the reason given in the rules.
@@ -40,8 +41,8 @@ public record DynamicSettings(HostView view) {
 			int ttl = this.view.plan().patroni().ttl();
 			settings.add(new Value("primary_stop_timeout", String.valueOf(ttl),
 					("PostgreSQL only stops after every logical replication client has confirmed all changes. "
-							+ "After %d s, Patroni kills PostgreSQL so that a switchover can continue. The synchronous "
-							+ "standby has every committed transaction.")
+							+ "After %d s, Patroni kills PostgreSQL so that a switchover can continue. "
+							+ Messages.text("setting.replica-has-all"))
 						.formatted(ttl)));
 		}
 		// Omit the setting when strict mode is off, so that a value set with edit-config

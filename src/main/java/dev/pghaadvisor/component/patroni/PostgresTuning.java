@@ -84,10 +84,9 @@ final class PostgresTuning {
 	private void connections() {
 		fromRule("max_connections", Sizes.MAX_CONNECTIONS, Scope.DCS);
 		dcs("max_worker_processes", String.valueOf(Math.max(WORKER_PROCESSES, this.sizes.cores())),
-				"One worker per core, but no fewer than PostgreSQL's default of 8. A standby can't have fewer"
-						+ " workers than its leader.");
-		dcs("max_locks_per_transaction", "64",
-				"PostgreSQL's default. A standby can't have a lower value than its leader.");
+				"One worker per core, but no fewer than PostgreSQL's default of 8. "
+						+ Messages.text("setting.replica-workers"));
+		dcs("max_locks_per_transaction", "64", "PostgreSQL's default. " + Messages.text("setting.replica-value"));
 		dcs("max_prepared_transactions", "0", "Off, because a forgotten prepared transaction holds up vacuum.");
 		dcs("idle_in_transaction_session_timeout", "1h",
 				"A forgotten open transaction holds up vacuum and keeps its locks. PostgreSQL terminates any "

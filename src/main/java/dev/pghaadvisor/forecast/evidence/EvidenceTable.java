@@ -9,6 +9,7 @@ import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * An evidence file formatted for display.
@@ -120,8 +121,8 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 		}
 		facts.add(new Fact("Timers", "ttl %d s, loop_wait %d s, retry_timeout %d s, primary_start_timeout %d s"
 			.formatted(timers.ttl(), timers.loopWait(), timers.retryTimeout(), timers.primaryStartTimeout())));
-		facts.add(new Fact("Commits", !timers.synchronousMode() ? "don't wait for standbys"
-				: "wait for " + DrillSummary.count(timers.synchronousNodeCount(), "standby")));
+		facts.add(new Fact("Commits", Messages.text(!timers.synchronousMode() ? "commits.dont-wait"
+				: (timers.synchronousNodeCount() == 1) ? "commits.wait" : "commits.wait-for-two")));
 		if (timers.played()) {
 			facts.add(new Fact("Entry point",
 					"an HAProxy host that simulates " + timers.probes() + ". The load balancer itself wasn't tested."));

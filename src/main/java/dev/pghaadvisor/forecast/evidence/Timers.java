@@ -63,7 +63,7 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 	public String words() {
 		return "ttl " + this.ttl + " s, "
 				+ (!this.synchronousMode ? "asynchronous"
-						: (this.synchronousNodeCount == 1) ? "synchronous" : "two synchronous standbys")
+						: (this.synchronousNodeCount == 1) ? "synchronous" : Messages.text("timers.two-replicas"))
 				+ (this.quorum ? ", " + Messages.text("timers.quorum") : "") + (this.strict ? ", strict" : "");
 	}
 

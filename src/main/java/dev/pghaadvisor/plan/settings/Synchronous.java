@@ -37,7 +37,7 @@ public record Synchronous(boolean on, int nodeCount, boolean strict, boolean quo
 	public Synchronous {
 		if (on ? nodeCount < 1 || nodeCount > 2 : nodeCount != 0) {
 			throw new IllegalArgumentException(
-					"synchronous mode " + (on ? "on" : "off") + " with " + nodeCount + " synchronous standbys");
+					"synchronous mode " + (on ? "on" : "off") + " with " + nodeCount + " synchronous replicas");
 		}
 		if (quorum && !on) {
 			throw new IllegalArgumentException("Quorum commit needs synchronous mode");

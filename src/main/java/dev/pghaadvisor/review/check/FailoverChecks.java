@@ -67,7 +67,7 @@ final class FailoverChecks {
 			.filter((list) -> shared.isSynchronous() && !list.fragment()
 					&& list.rows().stream().noneMatch(MemberList.Row::confirms))
 			.ifPresent((list) -> verdict.found(shared.at("synchronous_mode").line(),
-					"# patronictl list shows no synchronous standby. Check each replica's state and nosync tag."));
+					"# patronictl list shows no synchronous replica. Check each replica's state and nosync tag."));
 	}
 
 	private static void lockBug(Setup setup, Verdict verdict) {

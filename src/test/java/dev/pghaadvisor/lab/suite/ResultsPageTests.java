@@ -50,6 +50,20 @@ class ResultsPageTests {
 			.contains("simple.libpq=", "full.libpq=");
 	}
 
+	@Test
+	void theReadmeQuotesOutputThatTheDemoPrinted() throws IOException {
+		List<String> printed = Run.recorded()
+			.stream()
+			.filter((run) -> run.suite().equals("demo"))
+			.flatMap((run) -> run.steps().stream())
+			.flatMap((step) -> step.figures().stream())
+			.toList();
+		assertThat(Pattern.compile("(?m)(^==> .*\\n)+").matcher(Files.readString(Path.of("README.md"))).results())
+			.hasSize(2)
+			.allSatisfy((quote) -> assertThat(printed)
+				.anySatisfy((figure) -> assertThat(figure).contains(quote.group().lines().toList())));
+	}
+
 	private static String waits(String design, String step, String figure) throws IOException {
 		String latest = Run.recorded()
 			.stream()

@@ -1,5 +1,9 @@
 package dev.pghaadvisor.web.files;
 
+import java.io.IOException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
@@ -63,8 +67,23 @@ class SmallZipRoutesTests {
 		assertThat(bytes(shared)).isEqualTo(api.getResponse().getContentAsByteArray());
 		assertThat(this.mvc.get().uri("/advice/demo?pooler=session")).bodyText().contains("The demo has no PgBouncer.");
 		for (String design : new String[] { "simple", "full" }) {
-			assertThat(this.mvc.get().uri("/advice/bundle.zip?files=demo&derive=all&design=" + design)).headers()
-				.hasValue(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"demo-" + design + ".zip\"");
+			assertThat(this.mvc.get()
+				.uri("/advice/bundle.zip?files=demo&derive=all&design=" + design)
+				.exchange()
+				.getResponse()
+				.getHeader(HttpHeaders.CONTENT_DISPOSITION))
+				.matches("attachment; filename=\"demo-" + design + "-\\w{6}[.]zip\"");
+		}
+	}
+
+	@Test
+	void theStartPageLeadsToADemoOfEachDesign() throws IOException {
+		String home = this.mvc.get().uri("/").exchange().getResponse().getContentAsString();
+		for (String design : new String[] { "simple", "full" }) {
+			Matcher link = Pattern.compile("href=\"([^\"]+)\">Try the " + design + " design").matcher(home);
+			assertThat(link.find()).as(design).isTrue();
+			assertThat(this.mvc.get().uri(link.group(1).replace("&amp;", "&"))).bodyText()
+				.contains("This demo has the " + design + " design", "docker compose up");
 		}
 	}
 

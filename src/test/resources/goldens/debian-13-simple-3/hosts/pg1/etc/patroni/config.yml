@@ -19,25 +19,25 @@ bootstrap:
     # after 20 s, the shortest ttl it allows. At a single site with local storage, a stall rarely lasts as long as the
     # 5 s retry timeout.
     retry_timeout: 5
-    # From your answers: rpo = zero, rto = 30s. A synchronous standby has every commit that it confirmed, so Patroni
+    # From your answers: rpo = zero, rto = 30s. A synchronous replica has every commit that it confirmed, so Patroni
     # fails over immediately instead of restarting a crashed leader in place.
     primary_start_timeout: 0
     # From your answers: rpo = zero, without-standby = continue, replication = by-need. In synchronous mode, Patroni
-    # only promotes a synchronous standby. Patroni still applies this lag limit, and the lag includes WAL from
+    # only promotes a synchronous replica. Patroni still applies this lag limit, and the lag includes WAL from
     # uncommitted work, such as a bulk load. A 1 GiB limit keeps that WAL from disqualifying the only failover
     # candidate.
     maximum_lag_on_failover: 1073741824
     # If etcd is unreachable, the leader keeps its role as long as every other member acknowledges
     # it.
     failsafe_mode: true
-    # From your answers: rpo = zero, host-failures = one. Each commit waits for one standby to confirm it. Patroni
-    # only promotes a standby that has every committed transaction.
+    # From your answers: rpo = zero, host-failures = one. Each commit waits for one replica to confirm it. Patroni
+    # only promotes a replica that has every committed transaction.
     synchronous_mode: true
-    # From your answers: rpo = zero, host-failures = one. Each commit waits for one standby to confirm it. Patroni
-    # only promotes a standby that has every committed transaction.
+    # From your answers: rpo = zero, host-failures = one. Each commit waits for one replica to confirm it. Patroni
+    # only promotes a replica that has every committed transaction.
     synchronous_node_count: 1
     # PostgreSQL only stops after every logical replication client has confirmed all changes. After 20 s, Patroni
-    # kills PostgreSQL so that a switchover can continue. The synchronous standby has every committed transaction.
+    # kills PostgreSQL so that a switchover can continue. The synchronous replica has every committed transaction.
     primary_stop_timeout: 20
     # Keep an offline member's slot for a day, subject to max_slot_wal_keep_size. With Patroni's default of half an
     # hour, the disk space reserved for the slot would go unused.
@@ -50,10 +50,10 @@ bootstrap:
       parameters:
         # This limit covers your peak usage, including the connections that PostgreSQL reserves for superusers.
         max_connections: 500
-        # One worker per core, but no fewer than PostgreSQL's default of 8. A standby can't have fewer workers than
+        # One worker per core, but no fewer than PostgreSQL's default of 8. A replica can't have fewer workers than
         # its leader.
         max_worker_processes: 8
-        # PostgreSQL's default. A standby can't have a lower value than its leader.
+        # PostgreSQL's default. A replica can't have a lower value than its leader.
         max_locks_per_transaction: 64
         # Off, because a forgotten prepared transaction holds up vacuum.
         max_prepared_transactions: 0

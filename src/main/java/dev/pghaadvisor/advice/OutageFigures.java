@@ -1,7 +1,9 @@
-package dev.pghaadvisor.forecast;
+package dev.pghaadvisor.advice;
 
 import java.util.OptionalDouble;
 
+import dev.pghaadvisor.forecast.Assessment;
+import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.text.Messages;

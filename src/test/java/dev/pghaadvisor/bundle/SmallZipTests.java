@@ -43,8 +43,8 @@ class SmallZipTests {
 			"[\\w.-]*\\w[.](yml|md|py|sh|sql|json|toml|nft|ini|cfg)\\b|\\bpg-ha-(?!ca[.]crt)[a-z-]+[a-z]|\\bhactl\\b");
 
 	/**
-	 * Patroni's sources, a name in the user's own dnf setup, and a script of
-	 * postgresql-common.
+	 * Patroni's sources, a name in the user's own dnf setup, a script of
+	 * postgresql-common, and the frameworks' own files.
 	 */
 	private static final Pattern ELSEWHERE = Pattern.compile("(ha|api|config|rewind|settings)[.]py|database[.]yml|apt[.]postgresql[.]org[.]sh");
 

@@ -28,8 +28,9 @@ class SummaryTests(HostTest):
         self.assertEqual(seen.summary(142), [])
 
     def test_a_query_that_got_no_error_isnt_called_hanging(self):
-        for waiting, expected in [(WaitingQuery("", sent=139), "not interrupted"), (WaitingQuery(""), "wasn't connected")]:
+        for sent, expected in [(139, "not interrupted"), (0, "wasn't connected")]:
             with self.subTest(expected):
+                waiting = WaitingQuery("", sent=sent)
                 self.assertEqual(client(141, one=waiting).summary(141)[-1], f"Waiting query, one: {expected}")
 
     def test_reads_count_only_gaps_of_this_outage(self):

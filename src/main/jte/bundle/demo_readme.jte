@@ -30,7 +30,7 @@ A pulled cable shows the difference, because the leader can't close its connecti
 |---|---|---|---|
 | waiting query, default settings | keeps waiting | gets an error in seconds, from HAProxy | keeps waiting, because its HAProxy is cut off too |
 | waiting query, our settings | gets an error within 30 s | gets an error in seconds, from HAProxy | gets an error within 30 s |
-| reads from replicas | no read port | keep working | stop until the VIP has moved |
+| reads from replicas | no read port | keep working while a replica is left | stop until the VIP has moved |
 
 ${cluster.direct() ? "" : "If the VIP is on the leader, switch over to separate them. "}The advisor's start page has a demo of each design. To run two at once, start the second with `WRITE_PORT=15442 READ_PORT=15443 docker compose up`.
 

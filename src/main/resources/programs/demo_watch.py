@@ -169,7 +169,7 @@ class Client:
         if self.reads:
             parts.append(self.reads.state("read", now))
         parts += [f"query hangs ({name})" for name, one in self.queries.items() if one.hangs(now)]
-        parts += [f"({word}: {having(roles, word)})" for word in ("down", "stopped", "unplugged") if having(roles, word)]
+        parts += [f"({word}: {hosts})" for word in ("down", "stopped", "unplugged") if (hosts := having(roles, word))]
         return "  ".join(parts)
 
     def summary(self, now: float) -> list[str]:

@@ -46,7 +46,8 @@ class SmallZipTests {
 	 * Patroni's sources, a name in the user's own dnf setup, a script of
 	 * postgresql-common, and the frameworks' own files.
 	 */
-	private static final Pattern ELSEWHERE = Pattern.compile("(ha|api|config|rewind|settings)[.]py|database[.]yml|apt[.]postgresql[.]org[.]sh");
+	private static final Pattern ELSEWHERE = Pattern
+		.compile("(ha|api|config|rewind|settings)[.]py|database[.]yml|apt[.]postgresql[.]org[.]sh");
 
 	/**
 	 * The lines that only the full bundle's programs need, and the playbooks' way to the

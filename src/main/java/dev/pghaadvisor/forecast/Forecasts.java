@@ -43,7 +43,7 @@ public final class Forecasts {
 
 	/**
 	 * The usual seconds that a switchover waits for each replica that confirms commits.
-	 * This figure and the next are fitted to the presets' recordings.
+	 * This figure and the next are fitted to runs on a busy machine.
 	 */
 	private static final int REPLICA_FOLLOWS = 4;
 

@@ -1,6 +1,8 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var settings = dev.pghaadvisor.bundle.ClientSettings.of(cluster.plan());}
 # Connect your application
+
+@template.bundle.example_hosts(cluster = cluster)
 @for(var note : settings.notes())
 ${"\n" + note.english()}
 @endfor

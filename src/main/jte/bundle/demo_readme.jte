@@ -9,9 +9,9 @@ You need Docker with Compose 2.20 or later. We tested Docker Engine on Linux, bu
 
     docker compose up
 
-The demo's client writes${cluster.plan().read() == null ? "" : " and reads"} twice a second through the virtual IP (VIP). It also keeps two queries waiting for the leader: one with the driver's default settings, and one with our TCP keepalives. After each outage, lines that start with `==>` say what happened.
+The demo's client writes${cluster.plan().read() == null ? "" : " and reads"} twice a second through the virtual IP (VIP). It also keeps two queries waiting for the leader: one with the driver's default settings, and one with our TCP keepalives. After each outage, lines that start with `==>` say what happened. Any gap over 1.5 s counts, even if a busy laptop caused it.
 
-Open a second terminal in this folder. If the line says `leader pg1  VIP on ${cluster.direct() ? "pg1" : "pg2"}  write OK`, use those names for LEADER and VIP_HOST. Undo each experiment with the same name, and give the host a minute to rejoin.
+Open a second terminal in this folder. If the line says `leader pg1  VIP on ${cluster.direct() ? "pg1" : "pg2"}  write OK`, use those names for LEADER and VIP_HOST. To undo an experiment, use the same name for HOST, and give the host a minute to rejoin.
 
 | experiment | command | undo | forecast for writes |
 |---|---|---|---|
@@ -24,7 +24,7 @@ Open a second terminal in this folder. If the line says `leader pg1  VIP on ${cl
 
 ## What HAProxy changes
 
-A pulled cable shows the difference, because the leader can't close its connections. In both designs, writes stop until its leader lock has expired.
+A pulled cable shows the difference, because the leader can't close its connections. In both designs, writes stop until the other hosts have given up on the leader, and promoted a replica.
 
 | after you pull the cable | simple design | full design | full design, VIP on the leader |
 |---|---|---|---|
@@ -51,7 +51,7 @@ A relay leads from there to the VIP, and closes dead connections, so your own qu
 
 - The files in `hosts/` have your timeouts and replication, but example addresses, 100 connections and little memory.
 - There are no backups, watchdog, monitoring, playbooks or repair timers. `host.sh` replaces systemd.
-- No timer keeps etcd's leader off the PostgreSQL leader's host. If they fail together, writes stop for longer than usual, but within the bound.
+- etcd, which elects the leader, has a leader of its own. No timer keeps the two apart, so some failovers take longer than usual, but within the forecast's maximum.
 - A killed container closes its connections and keeps its disk cache. A host that loses power does neither.
 @for(var difference : differences)
 - ${difference.english()}

@@ -27,12 +27,13 @@ SILENT_SECONDS = 3.5
 QUERY_SECONDS = 5
 # After writes have resumed, a query gets this long before it counts as still waiting.
 GRACE_SECONDS = 10
+AWAY = ("no answer", "stopped", "unplugged")
 
 Roles = dict[str, list[str]]
 
 
 def read_roles(hosts: list[str]) -> Roles:
-    roles = {host: ["down"] for host in hosts}
+    roles = {host: ["no answer"] for host in hosts}
     for host in hosts:
         with suppress(FileNotFoundError):
             file = SHARED / "status" / host
@@ -169,7 +170,7 @@ class Client:
         if self.reads:
             parts.append(self.reads.state("read", now))
         parts += [f"query hangs ({name})" for name, one in self.queries.items() if one.hangs(now)]
-        parts += [f"({word}: {hosts})" for word in ("down", "stopped", "unplugged") if (hosts := having(roles, word))]
+        parts += [f"({word}: {hosts})" for word in AWAY if (hosts := having(roles, word))]
         return "  ".join(parts)
 
     def summary(self, now: float) -> list[str]:

@@ -169,7 +169,7 @@ def survey(given: Json, _: str) -> None:
 
 
 def candidate(plan: Json, found: list[Json]) -> str | None:
-    """Returns the best member that stays. In synchronous mode, Patroni only accepts a synchronous standby."""
+    """Returns the best member that stays. In synchronous mode, Patroni only accepts a synchronous replica."""
     staying = {plan["addresses"][name] for name, roles in plan["roles"].items() if "postgresql" in roles}
     confirming = [member for member in found if member["Role"] in ("Sync Standby", "Quorum Standby")]
     ready = [

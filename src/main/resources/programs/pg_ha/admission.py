@@ -69,7 +69,7 @@ def admit() -> None:
         ) from None
     write(patroni.CONFIG, patroni.CONFIG.read_text(encoding="utf-8").replace(MARK, "false"))
     run("systemctl", "reload", "patroni.service")
-    # Patroni publishes the tags in its next loop, and the leader picks standbys in the one after that.
+    # Patroni publishes the tags in its next loop, and the leader picks replicas in the one after that.
     time.sleep(2 * patroni.settings()["bootstrap"]["dcs"]["loop_wait"])
     HELD.unlink()
     print("This member opened every database, and can now serve reads and lead.")

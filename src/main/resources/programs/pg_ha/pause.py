@@ -8,7 +8,7 @@ from pg_ha import config
 from pg_ha.logins import APPLICATION_PASSWORD
 from pg_ha.system import Failure, run
 
-# A commit only waits for a standby if it wrote WAL (PostgreSQL, xact.c, RecordTransactionCommit). This statement
+# A commit only waits for a replica if it wrote WAL (PostgreSQL, xact.c, RecordTransactionCommit). This statement
 # needs no privilege, leaves nothing behind, and isn't sent to logical subscribers.
 WRITE = "SELECT lo_unlink(lo_create(0))"
 # Waiting doesn't help with these errors.

@@ -30,7 +30,7 @@ SESSION = (
 )
 # These settings only exist from the given version on.
 NEWER_LIMITS = {"idle_session_timeout": 14, "transaction_timeout": 17}
-# The import's statements must not fire the copy's event triggers. They must not wait for a synchronous standby
+# The import's statements must not fire the copy's event triggers. They must not wait for a synchronous replica
 # either, which might never come while the source is closed. The cutover waits for the replicas itself.
 LOADING = " -c session_replication_role=replica -c synchronous_commit=local"
 SOCKET = "/var/run/postgresql"

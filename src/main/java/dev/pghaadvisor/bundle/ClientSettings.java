@@ -38,6 +38,9 @@ public record ClientSettings(List<Message> notes, List<Driver> drivers) {
 		List<Message> notes = new ArrayList<>(List.of(Message.of("connect.why"),
 				Message.of("connect.password").then(entry.tls() ? Message.of("connect.authority") : Message.NONE),
 				Message.of("connect.sessions")));
+		if (entry.tls() && !plan.shape().entry().balanced()) {
+			notes.add(Message.of("connect.old-libpq"));
+		}
 		if (plan.shape().entry().balanced()) {
 			notes.add((entry.unnamed() ? Message.of("connect.balancer") : Message.NONE)
 				.then(Message.of("connect.behind-balancer")));
@@ -65,7 +68,11 @@ public record ClientSettings(List<Message> notes, List<Driver> drivers) {
 			case "service" -> Message.of("connect.service.note")
 				.then(entry.tls() ? Message.of("connect.service.authority") : Message.NONE)
 				.then(entry.plan().shape().addOns().pooled() ? Message.of("connect.service.pooled") : Message.NONE);
-			case "rails" -> Message.of("connect.rails.note")
+			case "django" -> Message.of("connect.from-environment").then(Message.of("connect.django.note"));
+			case "laravel" -> (entry.tls() ? Message.of("connect.laravel.authority") : Message.NONE)
+				.then(Message.of("connect.laravel.note"));
+			case "rails" -> Message.of("connect.from-environment")
+				.then(Message.of("connect.rails.note"))
 				.then((entry.targets().size() > 1) ? Message.of("connect.rails.hosts") : Message.NONE);
 			case "libpq" -> Message.of("connect.libpq.direct");
 			case "node" -> Message.of("connect.node.note").then(Message.of("connect.node.prisma"));

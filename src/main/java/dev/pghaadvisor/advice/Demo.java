@@ -97,8 +97,8 @@ public record Demo(ClusterPlan real) {
 		return Forecasts.of(cluster)
 			.stream()
 			.filter((forecast) -> EXPERIMENTS.contains(forecast.scenario()))
-			.collect(Collectors.toMap(Forecast::scenario,
-					(forecast) -> words.apply(OutageFigures.of(forecast, cluster))));
+			.collect(Collectors.toMap(Forecast::scenario, (forecast) -> forecast.unbounded()
+					? "stopped until you undo it" : words.apply(OutageFigures.of(forecast, cluster))));
 	}
 
 }

@@ -290,7 +290,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 		if (this.synchronous.nodeCount() == 1) {
 			return new Outage(back, true,
 					Messages.text("outage.none-confirmed")
-							+ (" Writes resume %s to %s s " + "later, assuming that hosts boot in 1–4 s.")
+							+ " Writes resume %s to %s s later, assuming that hosts boot in 1–4 s."
 								.formatted(seconds(back.best()), seconds(back.worst())));
 		}
 		return hostFailed(

@@ -46,6 +46,15 @@ class DemoTests {
 	}
 
 	@Test
+	void strictModeOnTwoHostsGetsNoTimeForAFailedLeader() {
+		ClusterPlan plan = Reviews.ADVISOR
+			.evaluate(Recommendations.answers("hosts=two-and-witness&rpo=zero&without-standby=stop"), Map.of())
+			.plan();
+		assertThat(new Demo(plan).bundle().file("README.md").text())
+			.containsPattern("Kill the leader .* stopped until you undo it [|]");
+	}
+
+	@Test
 	void demosWithOtherFilesHaveOtherFolders() {
 		assertThat(Stream.of("rto=30s", "rto=minutes")
 			.map((answer) -> new Demo(Reviews.ADVISOR.evaluate(Recommendations.answers(answer), Map.of()).plan()))

@@ -158,7 +158,7 @@ class CheckTests(unittest.TestCase):
         self.source["roles"].append(role("app"))
         self.shop["extensions"] = ["postgis"]
         self.host.update(locales=["C"], free=GB)
-        for reason in ("newer", "standby", "feed", "pg_signal_backend", "role app", "postgis", "en_US", "MB free"):
+        for reason in ("newer", "is a replica", "feed", "pg_signal_backend", "role app", "postgis", "en_US", "MB free"):
             self.refuses(reason)
 
     def test_streaming_needs_a_cap_on_the_slot(self) -> None:

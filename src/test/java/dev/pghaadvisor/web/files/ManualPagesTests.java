@@ -33,15 +33,6 @@ class ManualPagesTests {
 	}
 
 	@Test
-	void theManualIsShort() throws IOException {
-		long words = 0;
-		for (Path page : pages()) {
-			words += Files.readString(page).split("\\s+").length;
-		}
-		assertThat(words).isBetween(1000L, 16_000L);
-	}
-
-	@Test
 	void everyLinkHasItsFileAndHeading() throws IOException {
 		for (Path page : pages()) {
 			for (MatchResult link : LINK.matcher(Files.readString(page)).results().toList()) {

@@ -15,7 +15,7 @@ else
 	not on pg1 "PGBACKREST_REPO1_HOST_CERT_FILE=$host PGBACKREST_REPO1_HOST_KEY_FILE=$host pg-ha-backup reach"
 
 	# Move the repository to a small disk, then fill the disk.
-	on backup1 'mountpoint -q /var/lib/pgbackrest || { cp -a /var/lib/pgbackrest /var/lib/postgresql/small &&
+	on backup1 'test /var/lib/pgbackrest -ef /var/lib/postgresql/small || { cp -a /var/lib/pgbackrest /var/lib/postgresql/small &&
 		mount --bind /var/lib/postgresql/small /var/lib/pgbackrest; }'
 	on backup1 'fallocate -l $(($(df --output=avail -B1 /var/lib/postgresql | tail -n 1) - 1000000)) /var/lib/postgresql/ballast'
 	start_writer

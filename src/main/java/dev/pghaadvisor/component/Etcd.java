@@ -20,6 +20,12 @@ import dev.pghaadvisor.rules.Settings;
 /** etcd, which stores Patroni's leader key. */
 final class Etcd implements Component {
 
+	/**
+	 * If a disk is mounted here, Debian's package closes the folder to other users, but
+	 * leaves it with root.
+	 */
+	private static final String HOME = "/var/lib/etcd";
+
 	@Override
 	public String id() {
 		return "etcd";
@@ -41,6 +47,7 @@ final class Etcd implements Component {
 			files
 				.packages(host.platform().enterpriseLinux() ? new String[] { "etcd" }
 						: new String[] { "etcd-server", "etcd-client" })
+				.folder(HOME, "etcd", "etcd", "0700")
 				.folder(host.etcdDataDir(), "etcd", "etcd", "0700")
 				.file(host.platform().paths().etcd(), "environment", Map.of("members", new EtcdMembers(host)))
 				.dropIn("etcd", "unit")
@@ -53,6 +60,7 @@ final class Etcd implements Component {
 		if (host.is(Role.ETCD)) {
 			files.packages("etcd-server", "etcd-client")
 				.user("etcd")
+				.folder(HOME, "etcd", "etcd", "0700")
 				.folder(host.etcdDataDir(), "etcd", "etcd", "0700")
 				.file("/etc/default/etcd", "environment", Map.of("members", new EtcdMembers(host)))
 				.thenRestart("etcd.service")

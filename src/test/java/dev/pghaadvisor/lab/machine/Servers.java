@@ -44,6 +44,9 @@ public final class Servers implements AutoCloseable {
 
 	private final int diskGb;
 
+	/** The folders that get an empty disk, besides PostgreSQL's. */
+	private final List<String> mounts;
+
 	private final Network network;
 
 	private final Root client;
@@ -54,8 +57,9 @@ public final class Servers implements AutoCloseable {
 
 	private final Thread hook = new Thread(this::forget, "servers-forget");
 
-	private Servers(Platform platform, Map<String, String> addresses, String networkInterface, int diskGb) {
+	private Servers(Platform platform, Map<String, String> addresses, String networkInterface, int diskGb, List<String> mounts) {
 		this.diskGb = diskGb;
+		this.mounts = mounts;
 		Runtime.getRuntime().addShutdownHook(this.hook);
 		this.platform = platform;
 		this.network = Network.bridged(this.enclosure, networkInterface);
@@ -104,6 +108,15 @@ public final class Servers implements AutoCloseable {
 				mount -o loop "$1/../database" "$1/var/lib/postgresql"
 				rmdir "$1/var/lib/postgresql/lost+found"
 				""", root.toString(), String.valueOf(this.diskGb));
+		for (String folder : this.mounts) {
+			this.enclosure.script("""
+					disk=$1/../$(basename "$2")
+					truncate -s 64G "$disk"
+					mkfs.ext4 -q -N 65536 -J size=16 -E root_owner=0:0 "$disk"
+					mkdir -p "$1$2"
+					mount -o loop "$disk" "$1$2"
+					""", root.toString(), folder);
+		}
 		this.machines.put(name, Machine.boot(this.enclosure, name, root));
 	}
 
@@ -199,8 +212,8 @@ public final class Servers implements AutoCloseable {
 		return boot(platform, addresses, networkInterface, USUAL_DISK_GB);
 	}
 
-	public static Servers boot(Platform platform, Map<String, String> addresses, String networkInterface, int diskGb) {
-		Servers servers = new Servers(platform, addresses, networkInterface, diskGb);
+	public static Servers boot(Platform platform, Map<String, String> addresses, String networkInterface, int diskGb, String... mounts) {
+		Servers servers = new Servers(platform, addresses, networkInterface, diskGb, List.of(mounts));
 		try {
 			servers.waitForSsh(addresses);
 			return servers;

@@ -91,7 +91,7 @@ final class ScriptedCluster implements AutoCloseable {
 		int walDiskGb = Integer.parseInt(request.inventory().getOrDefault("walDiskGb", LARGEST_DISK_GB).toString());
 		System.out.println("Booting " + this.addresses.keySet() + " with " + this.platform.title());
 		this.servers = Servers.boot(this.platform, this.addresses, plan.inventory().networkInterface().value(),
-				Math.min(LARGEST_DISK_GB, 4 * walDiskGb));
+				Math.min(LARGEST_DISK_GB, 4 * walDiskGb), "/var/lib/etcd", "/var/lib/pgbackrest");
 		this.servers.enclosure()
 			.script("mkdir \"$2\"; cd \"$1\"; cp -r suites lab stored \"$2\"; chmod -R a+rX \"$2\"",
 					Suite.FOLDER.toAbsolutePath().getParent().toString(), this.servers.place("resources"));

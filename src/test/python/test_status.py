@@ -100,6 +100,13 @@ class StatusTests(StatusTest):
         self.seen["pg1"]["differences"] += ["ttl: 300 -> 30", "postgresql.use_pg_rewind: False -> True"]
         self.expect("ttl is 300, but 30 in the files. postgresql.use_pg_rewind is False.*site.yml")
 
+    def test_one_database_that_does_not_wait_counts_like_the_server(self):
+        self.topology["replication"]["commits_wait"] = True
+        self.config["maximum_lag_on_failover"] = 2**40
+        self.seen["pg1"]["weak_commits"] = 'ALTER DATABASE "$(a)" RESET synchronous_commit'
+        self.expect("Data at risk.*\n.*for a database or role", "could be lost")
+        self.assertIn("""-c 'ALTER DATABASE "$(a)" RESET""", "\n".join(report(self.topology, self.seen, [])["lines"]))
+
     def test_commits_must_wait_on_every_member_if_the_files_say_so(self):
         self.seen["pg3"]["postgresql"] = {"writable": False, "synchronous_commit": "local"}
         self.expect("")

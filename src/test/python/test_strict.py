@@ -1,8 +1,10 @@
 """Tests which failover limits pg-ha-strict chooses."""
 
+from unittest import mock
+
 from support import HostTest
 
-from pg_ha import patroni, strict
+from pg_ha import commits, patroni, strict
 
 FILES = {
     "synchronous_mode": "quorum",
@@ -18,6 +20,8 @@ class StrictTests(HostTest):
         self.settings["patroni"] = {"members": ["pg1", "pg2", "pg3"]}
         self.present, self.member = dict(FILES), {"state": "running"}
         self.server, self.backlog = {"waits": True, "written": 100, "flushed": {}}, None
+        self.server |= {"sessions": [], "weak_sessions": []}
+        self.enterContext(mock.patch.object(commits, "WEAK_SESSIONS", self.folder / "weak"))
         self.replace(patroni, "settings", return_value={"name": "pg1", "bootstrap": {"dcs": FILES}})
         self.replace(strict, "positions", side_effect=lambda: self.server)
         self.replace(strict, "ask", side_effect=self.ask)
@@ -58,13 +62,19 @@ class StrictTests(HostTest):
             self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (0, 2**40))
 
     def test_the_safe_limits_stay_while_the_server_itself_does_not_wait(self):
-        self.data.mkdir()
-        (self.data / "postgresql.auto.conf").write_text("synchronous_commit = 'off'\n")
         self.server |= {"waits": False, "flushed": {"pg2": 100, "pg3": 100}}
         for _ in range(2):
             self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (60, 10 * 2**20))
         self.server |= {"waits": True, "written": 101}
         self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (0, 10 * 2**20))
+
+    def test_the_safe_limits_outlast_a_databases_setting_until_its_sessions_end(self):
+        self.server |= {"waits": False, "sessions": ["7@1"], "weak_sessions": ["7@1"]}
+        self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (60, 10 * 2**20))
+        self.server |= {"waits": True, "weak_sessions": [], "flushed": {"pg2": 100, "pg3": 100}}
+        self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (60, 10 * 2**20))
+        self.server["sessions"] = ["7@2"]
+        self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (0, 2**40))
 
     def test_maintenance_mode_and_own_values_are_left_alone(self):
         self.member["pause"] = True

@@ -8,6 +8,7 @@ from __future__ import annotations
 import base64
 import json
 import re
+import shlex
 import sys
 from collections.abc import Iterator
 from pathlib import Path
@@ -49,6 +50,10 @@ def span(seconds: float) -> str:
     return f"{max(0, seconds):.0f} s"
 
 
+def sql_remedy(host: str, statements: str) -> Row:
+    return Row("What helps", f"On {host}, run: runuser -u postgres -- psql -c {shlex.quote(statements)}")
+
+
 class Status:
     def __init__(self, topology: Json, seen: dict[str, Json], unfinished: list[str]) -> None:
         self.topology, self.seen, self.unfinished = topology, seen, unfinished
@@ -69,7 +74,9 @@ class Status:
         # A standby cluster ignores synchronous mode.
         self.synchronous = self.config.get("synchronous_mode") not in (None, False, "off") and not self.standby
         self.strict = self.synchronous and bool(self.config.get("synchronous_mode_strict"))
-        self.confirmed = self.synchronous and self.server.get("synchronous_commit") not in ("off", "local")
+        self.weak_commits: str = self.facts("weak_commits").get(self.leader, "")
+        waits = self.server.get("synchronous_commit") not in WITHOUT_WAITING and not self.weak_commits
+        self.confirmed = self.synchronous and waits
         self.replicas = [name for name in self.named("postgresql") if name != self.leader]
         # A stopped member stays in etcd until its key expires, so only the leader knows who streams.
         self.lags = {one["name"]: one["lag"] for one in self.server.get("followers", [])}
@@ -201,9 +208,22 @@ class Status:
         if wanted["synchronous"] > self.synchronous or wanted["strict"] > self.strict:
             mode = "strict" if wanted["strict"] else "synchronous"
             yield Row("Settings", f"{mode} mode is off, unlike in the files. Run site.yml once replicas stream.", True)
+        elif self.weak_commits and wanted.get("commits_wait"):
+            # Until this is fixed, pg-ha-strict keeps its limits different from the files.
+            yield from self.weak_defaults()
+            return
         elif changed := self.changed_settings():
             yield Row("Settings", f"{changed}. Run site.yml once replicas stream, or change the files.", True)
         yield from self.unconfirmed_commits()
+
+    def weak_defaults(self) -> Iterator[Row]:
+        if self.weak_commits.startswith("ALTER"):
+            yield Row("Settings", "synchronous_commit doesn't wait for a database or role, unlike in the files", True)
+            yield sql_remedy(self.leader, self.weak_commits)
+            yield Row("", "Then have its applications reconnect, because open sessions keep the old value.")
+        else:
+            yield Row("Settings", "open sessions can still have synchronous_commit off, until they reconnect", True)
+            yield sql_remedy(self.leader, self.weak_commits)
 
     def changed_settings(self) -> str:
         found = self.facts("differences")

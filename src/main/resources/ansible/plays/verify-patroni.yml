@@ -56,6 +56,19 @@
         fail_msg: "{{ member_logins.stderr_lines | default([member_logins.msg | default('')]) | join(' ') }}"
         quiet: true
 
+    - name: Find the databases, roles and sessions that turn synchronous_commit off
+      ansible.builtin.command: /usr/local/sbin/pg-ha-cluster weak-commits
+      register: weak_commits
+      changed_when: false
+      when: topology.replication.commits_wait
+
+    - name: Every database and role waits for a replica
+      ansible.builtin.assert:
+        that: weak_commits.stdout == ""
+        fail_msg: "Some commits don't wait for a replica, so a failover can lose them. In psql on the leader, run: {{ weak_commits.stdout }}"
+        quiet: true
+      when: topology.replication.commits_wait
+
     - name: Compare the settings in etcd with the files
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster differences
       register: differences

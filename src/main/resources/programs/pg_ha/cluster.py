@@ -7,6 +7,7 @@ pg-ha-cluster candidate    prints the best member for a switchover
 pg-ha-cluster differences  lists settings in etcd that differ from bootstrap.dcs in /etc/patroni/config.yml
 pg-ha-cluster apply        writes the file's settings to etcd, removes slots that left the file, and keeps the rest
 pg-ha-cluster waits        prints "leader" or "replica" if PostgreSQL on this host needs a restart
+pg-ha-cluster weak-commits prints the SQL that helps if a database, role or session commits without waiting
 """
 
 import copy
@@ -15,7 +16,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-from pg_ha import config, patroni, sites, strict
+from pg_ha import commits, config, patroni, sites, strict
 from pg_ha.patroni import Json, ask
 from pg_ha.system import Failure, dispatch
 
@@ -287,6 +288,7 @@ def main(words: Sequence[str]) -> None:
             "differences": differences,
             "apply": apply,
             "waits": waits,
+            "weak-commits": commits.print_remedies,
         },
         words,
     )

@@ -4,6 +4,7 @@ import contextlib
 import re
 from collections.abc import Iterator
 
+from pg_ha.commits import WEAK_DEFAULTS
 from pg_ha.import_check import OWN_ROLES
 from pg_ha.import_record import save, state
 from pg_ha.servers import Row, Server, quoted
@@ -121,8 +122,6 @@ def remove(cluster: Server) -> None:
 
 def weak_commits(server: Server) -> list[str]:
     return [
-        f"Some commits won't wait for a replica, so a failover can lose them. To prevent that, run: "
-        f"ALTER {row['owner']} RESET synchronous_commit;"
-        for row in server.ask(SETTINGS)
-        if row["name"] == "synchronous_commit" and row["value"].lower() in ("off", "local", "false", "no", "0")
+        f"Some commits won't wait for a replica, so a failover can lose them. To prevent that, run: {row['reset']};"
+        for row in server.ask(WEAK_DEFAULTS)
     ]

@@ -15,23 +15,29 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
-from pg_ha import config, patroni
+from pg_ha import commits, config, patroni
 from pg_ha.patroni import Json, ask
-from pg_ha.system import Failure, dispatch, run
+from pg_ha.session import Session
+from pg_ha.system import Failure, dispatch, write
 
 # The values of FailoverLimits, and the lag limit that is only safe in strict mode.
 RESTART, LAG, UNLIMITED = 60, 10 * 1024 * 1024, 1024**4
 LIMIT = "maximum_lag_on_failover"
-AUTO_CONF = "postgresql.auto.conf"
 INTERVAL = 5
-# ALTER SYSTEM overrides the settings in etcd, so only the server knows whether commits wait.
-POSITIONS = """
-SELECT json_build_object(
+# ALTER SYSTEM, ALTER DATABASE and ALTER ROLE override the settings in etcd, so only the server knows if commits wait.
+POSITIONS = f"""
+WITH weak AS ({commits.WEAK_DEFAULTS})
+SELECT jsonb_build_object(
   'waits', current_setting('synchronous_commit') NOT IN ('off', 'local')
-    AND current_setting('synchronous_standby_names') <> '',
+    AND current_setting('synchronous_standby_names') <> '' AND NOT EXISTS (TABLE weak),
+  'sessions', ARRAY(SELECT {commits.SESSION} FROM pg_stat_activity),
+  'weak_sessions', ARRAY(
+    SELECT {commits.SESSION} FROM pg_stat_activity JOIN weak ON setdatabase IN (0, datid) AND setrole IN (0, usesysid)
+    WHERE backend_type = 'client backend'),
   'written', pg_current_wal_lsn() - '0/0',
-  'flushed', coalesce(json_object_agg(application_name, flush_lsn - '0/0'), '{}')
+  'flushed', coalesce(jsonb_object_agg(application_name, flush_lsn - '0/0'), '{{}}')
 ) FROM pg_stat_replication"""
+SESSION = Session("pg-ha-strict")
 PROCESSES = Path("/proc")
 
 
@@ -51,16 +57,18 @@ def commits_wait(present: Json) -> bool:
     return is_on(present) and commit not in ("off", "false", "no", "0", "local")
 
 
-def is_overridden() -> bool:
-    with contextlib.suppress(OSError):
-        return b"synchronous_commit" in (config.section("postgresql").path("data_dir") / AUTO_CONF).read_bytes()
-    return False
-
-
 def positions() -> Json:
-    user = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "--reset-env")
-    found: Json = json.loads(run(*user, "psql", "-XAtqwc", POSITIONS, seconds=INTERVAL))
+    found: Json = json.loads(SESSION.line(POSITIONS, INTERVAL))
     return found
+
+
+def sessions_wait(server: Json) -> bool:
+    """A session that might have started with synchronous_commit off counts until it ends."""
+    known = commits.weak_sessions()
+    weak = known.intersection(server["sessions"]).union(server["weak_sessions"])
+    if weak != known:
+        write(commits.WEAK_SESSIONS, "\n".join(weak))
+    return bool(server["waits"]) and not weak
 
 
 def adjust(backlog: int | None = None) -> int | None:
@@ -79,9 +87,8 @@ def adjust(backlog: int | None = None) -> int | None:
         replicas, waits, limit = len(streaming & members), commits_wait(present), int(present.get(LIMIT, 0))
         # Any other limit is the administrator's.
         lowered = limit == LAG and files[LIMIT] >= UNLIMITED
-        # A connection in every round would fill the log.
-        server = positions() if waits and (lowered or is_overridden()) else {}
-        waits = server.get("waits", waits)
+        server = positions() if waits else {}
+        waits = waits and sessions_wait(server)
         wanted: Json = {}
         end = None
         if not waits and limit >= UNLIMITED:
@@ -138,7 +145,11 @@ def watch() -> None:
         for cached in (config.load, patroni.settings, patroni.environment, patroni.opener):
             cached.cache_clear()
         data = config.section("postgresql").path("data_dir")
-        backlog = None if (data / "standby.signal").exists() else adjust(backlog)
+        if (data / "standby.signal").exists():
+            backlog = None
+            SESSION.close()
+        else:
+            backlog = adjust(backlog)
         await_crash(data)
 
 

@@ -16,6 +16,8 @@ import -e stage=copy
 refused 'An import is unfinished' play site.yml
 interrupt 'Wait for the step' import.yml -e stage=cutover -e really=yes
 cut_over "copy and cutover, each interrupted once"
-says 'ALTER ROLE analyst RESET synchronous_commit' play verify.yml
+refused 'ALTER ROLE analyst RESET synchronous_commit' play verify.yml
+superuser "$(leader)" 'ALTER ROLE analyst RESET synchronous_commit'
+within 120 play verify.yml
 power_loss
 says 'You can restore' on backup1 'pg-ha-backup status'

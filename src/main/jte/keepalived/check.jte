@@ -17,9 +17,13 @@
 #
 # A refusal counts at once (curl exits with 22). Silence gets a second try, because the server might just be busy (28),
 # or systemd might be restarting Patroni while PostgreSQL keeps running.
+@if(host.platform().keepalivedOverlapsChecks())
+# Before version 2.3.3, Keepalived starts the next check while this one waits (vrrp_scheduler.c, vrrp_script_thread).
+# The waits don't add up, so each one is longer.
+@endif
 twice() {
     "$1" && return
-    case $? in 22) return 1 ;; 28) ;; *) sleep 1 ;; esac
+    case $? in 22) return 1 ;; 28) ;; *) sleep ${host.platform().keepalivedOverlapsChecks() ? 2 : 1} ;; esac
     "$1"
 }
 

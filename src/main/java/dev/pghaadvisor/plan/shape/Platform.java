@@ -231,6 +231,14 @@ public record Platform(Distribution distribution, int postgresql, Source source,
 	}
 
 	/**
+	 * Returns whether Keepalived starts a check while the last one still runs. Version
+	 * 2.3.3 ended that, and no platform has an earlier 2.3.
+	 */
+	public boolean keepalivedOverlapsChecks() {
+		return !has("keepalived", "2.3");
+	}
+
+	/**
 	 * Returns whether Patroni keeps an absent member's replication slot for 30 minutes
 	 * instead of one ttl.
 	 */

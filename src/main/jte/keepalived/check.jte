@@ -80,21 +80,27 @@ together() {
 }
 
 @endif
-case $1 in
+# While you install these files, Keepalived still makes the calls of its earlier keepalived.conf.
+case $* in
 @if(wasSimple)
 # Keepalived runs the simple design's check until ${host.platform().installed() ? "reshape.yml restarts" : "you restart"} it.
 @endif
 @if((host.direct() || wasSimple) && pooled)
 # keepalived.conf only asks for the pooler once that runs, so adding one doesn't drop the VIP.
-leads) twice leads && { [ "$2" != pools ] || twice pools; } ;;
+leads | answers) twice leads ;;
+"leads pools" | pools) twice leads && twice pools ;;
 @elseif(host.direct() || wasSimple)
-leads) twice leads ;;
+leads | answers | "leads pools" | pools) twice leads ;;
 @endif
 @if(!host.direct())
-alive) alive && twice together ;;
+alive | together) alive && twice together ;;
 @endif
+*) echo "Unknown check. Use the command in keepalived.conf." >&2; exit 2 ;;
 esac
 @else
+case $* in
 # Fails if HAProxy on this host doesn't respond.
-exec /usr/bin/curl --noproxy '*' -fsS -o /dev/null -m ${within} ${host.urls().haproxy(Urls.LOOPBACK)}/alive
+"" | alive | together) /usr/bin/curl --noproxy '*' -fsS -o /dev/null -m ${within} ${host.urls().haproxy(Urls.LOOPBACK)}/alive ;;
+*) echo "Unknown check. Use the command in keepalived.conf." >&2; exit 2 ;;
+esac
 @endif

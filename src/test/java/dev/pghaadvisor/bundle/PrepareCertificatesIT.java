@@ -95,6 +95,19 @@ class PrepareCertificatesIT {
 		assertThat(bundle.resolve("hosts/pg1/etc/pg-ha/tls/host.pem")).doesNotExist();
 	}
 
+	@Test
+	void aFailedCheckNeverAdvisesRemovingACaInUse() throws Exception {
+		Path bundle = unpack(this.folder, "one", Design.SIMPLE);
+		assertThat(run(bundle, "prepare.sh")).isZero();
+		// LibreSSL lacks these options.
+		new StandIns(this.folder).add("openssl", "#!/bin/sh\ncase $* in *-check[hi]*) exit 1 ;; esac\nexec $REAL \"$@\"");
+		for (String option : List.of("", "--renew")) {
+			assertThat(run(bundle, "-c", "REAL=$(command -v openssl) PATH=..:$PATH sh prepare.sh " + option + " 2>../said"))
+				.isNotZero();
+			assertThat(this.folder.resolve("said")).content().contains("Keep secrets/").doesNotContain("remove");
+		}
+	}
+
 	/**
 	 * The CA key was moved to a safe. A new CA wouldn't help, because no host would trust
 	 * it.

@@ -6,7 +6,7 @@ build() {
 	cp -rT "$suites/clients/probe" ~/probe
 	cp secrets/ca.crt ~/probe/
 	for name in application.properties KeepAliveSockets.java settings.py database.yml database.php pg_service.conf unit.conf \
-		libpq jdbc.sh database.js database.go database.py; do
+		libpq Database.java jdbc.sh database.js database.go database.py; do
 		awk -v block=$((number++)) '/^```/ { fences++; next } fences == 2 * block + 1' "$2" >~/probe/$name
 	done
 	tar -cC ~/probe . | app "mkdir -p /srv/$1 && cd /srv/$1 && tar -x && javac -cp '/srv/*' *.java &&

@@ -16,13 +16,13 @@ import dev.pghaadvisor.text.Message;
  * runs them as printed.
  *
  * @param notes what applies to every driver
- * @param drivers the snippets. Those with the same id belong together.
+ * @param drivers the snippets. Those with the same title belong together.
  */
 public record ClientSettings(List<Message> notes, List<Driver> drivers) {
 
 	/** The snippets of each section. Each has a template {@code bundle/client_ID.jte}. */
 	private static final List<List<String>> SECTIONS = List.of(List.of("spring", "sockets"), List.of("django"),
-			List.of("rails"), List.of("laravel"), List.of("service", "unit"), List.of("libpq"), List.of("jdbc"),
+			List.of("rails"), List.of("laravel"), List.of("service", "unit"), List.of("libpq"), List.of("hikari"), List.of("jdbc"),
 			List.of("node"), List.of("pgx"), List.of("asyncpg"), List.of("npgsql"));
 
 	public ClientSettings {
@@ -57,7 +57,7 @@ public record ClientSettings(List<Message> notes, List<Driver> drivers) {
 		return new ClientSettings(notes,
 				SECTIONS.stream()
 					.flatMap((section) -> section.stream()
-						.map((snippet) -> new Driver(section.get(0), Message.of("connect." + section.get(0)),
+						.map((snippet) -> new Driver(snippet, Message.of("connect." + section.get(0)),
 								Templates.render("bundle/client_" + snippet, Map.of("entry", entry)).strip(),
 								note(snippet, entry))))
 					.toList());
@@ -83,7 +83,7 @@ public record ClientSettings(List<Message> notes, List<Driver> drivers) {
 	/** The snippets, grouped by their framework or driver. */
 	public List<List<Driver>> sections() {
 		return List.copyOf(this.drivers.stream()
-			.collect(Collectors.groupingBy(Driver::id, LinkedHashMap::new, Collectors.toList()))
+			.collect(Collectors.groupingBy(Driver::title, LinkedHashMap::new, Collectors.toList()))
 			.values());
 	}
 

@@ -29,7 +29,10 @@ class ClientSettingsTests {
 		List<List<ClientSettings.Driver>> sections = ClientSettings.of(plan).sections();
 		assertThat(sections).extracting((section) -> section.get(0).id())
 			.startsWith("spring", "django", "rails", "laravel", "service")
-			.hasSize(11);
+			.hasSize(12);
+		assertThat(ClientSettings.of(plan).drivers()).extracting(ClientSettings.Driver::id)
+			.contains("libpq", "hikari", "jdbc", "node", "pgx", "asyncpg", "npgsql")
+			.doesNotHaveDuplicates();
 		assertThat(sections).allSatisfy((section) -> {
 			String code = section.stream().map(ClientSettings.Driver::code).collect(Collectors.joining());
 			assertThat(code).contains(host).containsIgnoringCase("keepalive");

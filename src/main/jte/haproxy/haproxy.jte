@@ -73,6 +73,11 @@ frontend health
     timeout client 10s
     bind *:${Ports.HAPROXY_HEALTH}
     monitor-uri /alive
+    @if(host.is(Role.KEEPALIVED))
+    # Keepalived's check asks each HAProxy whether it reaches the leader, so that the VIP can leave one that doesn't.
+    http-request return status 200 content-type text/plain string yes if { path /writable } { nbsrv(postgresql_write) gt 0 }
+    http-request return status 200 content-type text/plain string no if { path /writable }
+    @endif
     # Statistics and metrics are only accessible from this host${host.addOns().monitoring() ? " and the monitoring subnets" : ""}.
     @if(host.addOns().monitoring())
     @for(var subnet : host.plan().inventory().get(InventoryFields.MONITORING_CIDRS))

@@ -1,7 +1,6 @@
 @import dev.pghaadvisor.bundle.HostView
 @import dev.pghaadvisor.plan.shape.Role
 @import dev.pghaadvisor.plan.network.Ports
-@import dev.pghaadvisor.plan.network.Urls
 @param HostView host
 !{var within = host.decimal(host.plan().keepalived().respondsWithin());}
 !{var curl = "/usr/bin/curl --noproxy '*'" + (host.tls() ? " -k" : "");}
@@ -48,11 +47,7 @@ pools() {
 @endif
 @endif
 @if(!host.direct())
-# Fails if HAProxy on this host doesn't respond.
-alive() {
-    /usr/bin/curl --noproxy '*' -fsS -o /dev/null -m ${within} ${host.urls().haproxy(Urls.LOOPBACK)}/alive
-}
-
+@template.keepalived.haproxy_checks(host = host)
 # Fails if this host can't reach any other member. This host might be the one that is cut off, so the VIP must move.
 together() {
     @if(!host.etcd().witnesses().isEmpty())
@@ -93,14 +88,16 @@ leads | answers) twice leads ;;
 leads | answers | "leads pools" | pools) twice leads ;;
 @endif
 @if(!host.direct())
-alive | together) alive && twice together ;;
+alive | together) alive && ! stranded && twice together ;;
 @endif
 *) echo "Unknown check. Use the command in keepalived.conf." >&2; exit 2 ;;
 esac
 @else
+
+@template.keepalived.haproxy_checks(host = host)
+# On a dedicated HAProxy host, keepalived.conf gives no argument.
 case $* in
-# Fails if HAProxy on this host doesn't respond.
-"" | alive | together) /usr/bin/curl --noproxy '*' -fsS -o /dev/null -m ${within} ${host.urls().haproxy(Urls.LOOPBACK)}/alive ;;
+"" | alive | together) alive && ! stranded ;;
 *) echo "Unknown check. Use the command in keepalived.conf." >&2; exit 2 ;;
 esac
 @endif

@@ -5,7 +5,7 @@
 @param int priority
 @param int highestOther
 !{var check = host.direct() ? "leads" : "alive";}
-!{var twice = host.direct() || host.entryOnDatabaseHosts();}
+!{var named = host.direct() || host.entryOnDatabaseHosts();}
 !{var pools = host.direct() && host.addOns().pooled() && host.platform().installed();}
 !{var timeout = host.plan().keepalived().timeout();}
 @if(host.direct())
@@ -31,12 +31,10 @@ global_defs {
 # Don't add a second script. If one recovers before the other has its first result, Keepalived stays in FAULT for good
 # (keepalived, vrrp_track.c, process_script_update_priority). Add further conditions to this one.
 vrrp_script ${check} {
-    script "${host.platform().paths().keepalivedCheck()}${twice ? " " + check : ""}${pools ? " pools" : ""}"
+    script "${host.platform().paths().keepalivedCheck()}${named ? " " + check : ""}${pools ? " pools" : ""}"
     interval ${host.plan().keepalived().interval()}
-    @if(twice)
-    # The script tries twice if it gets no response.
-    @endif
-    timeout ${host.direct() ? 2 * timeout : twice ? timeout + 4 : timeout}
+    # The script can wait and try a second time.
+    timeout ${host.direct() ? 2 * timeout : timeout + 3 + host.others(Role.HAPROXY).size()}
     fall ${host.plan().keepalived().fall()}
     rise ${host.plan().keepalived().rise()}
 }

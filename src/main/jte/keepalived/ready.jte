@@ -33,5 +33,5 @@ if [ "$failing" -eq 0 ] || [ "$faults" -gt "$failing" ] || grep -Eq '^ +(i/f dow
 	refuse "is stuck in FAULT, and can't take the VIP. $restart"
 fi
 @if(!host.direct())
-refuse "can't take the VIP, because its check fails. See journalctl -u keepalived -u haproxy there."
+refuse "can't take the VIP, because its HAProxy is down or can't reach the leader. See journalctl -u keepalived -u haproxy there."
 @endif

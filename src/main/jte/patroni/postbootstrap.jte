@@ -1,4 +1,3 @@
-@import dev.pghaadvisor.component.addon.Extensions
 @import dev.pghaadvisor.component.patroni.Patroni
 @import dev.pghaadvisor.bundle.HostView
 @param HostView host
@@ -10,7 +9,7 @@ set -eu
 psql -X -q -v ON_ERROR_STOP=1 -d "$1" -f ${Patroni.SUPERUSER} -o /dev/null
 @else
 psql -X -q -v ON_ERROR_STOP=1 -d "$1" -o /dev/null <<'SQL'
-@template.patroni.superuser()SQL
+@template.patroni.superuser(host = host)SQL
 @endif
 ${""}
 # psql reads the password itself, so that the password never appears in a command line or log.
@@ -23,11 +22,6 @@ SET password_encryption = 'scram-sha-256';
 CREATE ROLE "${host.applicationUser()}" LOGIN PASSWORD :'password';
 CREATE DATABASE "${host.database()}" OWNER "${host.applicationUser()}";
 REVOKE ALL ON DATABASE "${host.database()}" FROM PUBLIC;
-@if(Extensions.names(host.plan()).contains("pg_stat_statements"))
--- Without this setting, the cleanup in pg_stat_statements can delay Patroni's own query until the
--- leader lock is lost (patroni/patroni#3646).
-ALTER ROLE postgres SET pg_stat_statements.track = 'none';
-@endif
 SQL
 @if(host.addOns().pooled() && host.platform().installed())
 /usr/local/sbin/pg-ha-pooler setup

@@ -1,3 +1,5 @@
+@import dev.pghaadvisor.component.addon.Extensions
+@param dev.pghaadvisor.bundle.HostView host
 -- Keeps settings that are meant for applications away from the superuser, who runs checkpoints, backups and upgrades.
 -- pgBackRest doesn't turn the timeouts off by itself (pgbackrest, src/db/db.c), and a replica refuses serializable
 -- transactions. A value that you have set for this role stays. On a replica, this file does nothing.
@@ -11,3 +13,11 @@ WHERE name IN ('statement_timeout', 'lock_timeout', 'idle_session_timeout', 'idl
     'transaction_timeout', 'default_transaction_isolation', 'default_transaction_read_only')
   AND name NOT IN (SELECT split_part(unnest(rolconfig), '=', 1) FROM pg_roles WHERE rolname = 'postgres')
   AND NOT pg_is_in_recovery() \gexec
+@if(Extensions.names(host.plan()).contains("pg_stat_statements"))
+-- Without this setting, the cleanup in pg_stat_statements can delay Patroni's own query until the
+-- leader lock is lost (patroni/patroni#3646).
+SELECT format('ALTER ROLE postgres SET %s = %L', name, 'none'), format('SELECT %L', name)
+FROM (VALUES ('pg_stat_statements.track')) AS wanted (name)
+WHERE name NOT IN (SELECT split_part(unnest(rolconfig), '=', 1) FROM pg_roles WHERE rolname = 'postgres')
+  AND NOT pg_is_in_recovery() \gexec
+@endif

@@ -4,9 +4,7 @@ import contextlib
 import select
 import subprocess
 
-from pg_ha.system import Failure
-
-AS_POSTGRES = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "--reset-env")
+from pg_ha.system import AS_POSTGRES, Failure
 
 
 class Session:

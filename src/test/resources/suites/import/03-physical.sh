@@ -19,5 +19,6 @@ cut_over "copy and cutover, each interrupted once"
 refused 'ALTER ROLE analyst RESET synchronous_commit' play verify.yml
 superuser "$(leader)" 'ALTER ROLE analyst RESET synchronous_commit'
 within 120 play verify.yml
+says statement_timeout=0 superuser "$(leader)" "SELECT rolconfig FROM pg_roles WHERE rolname = 'postgres'"
 power_loss
 says 'You can restore' on backup1 'pg-ha-backup status'

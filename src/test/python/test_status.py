@@ -19,10 +19,13 @@ class StatusTest(unittest.TestCase):
         self.config: dict[str, Any] = {"synchronous_mode": True}
         self.followers = [{"name": name, "address": name, "lag": 0, "unsent": 0} for name in NAMES[1:]]
         self.server = {"writable": True, "followers": self.followers, "waiting_for": None, "archived_ago": 5}
+        self.server |= {"connections": 12, "applications": 9, "most_connections": 97, "archive_stuck_on": "0A"}
+        self.topology |= {"design": "simple", "entry": "keepalived", "application_user": "app"}
+        self.topology |= {"endpoints": {"write": {"host": "v", "port": 5}}, "postgresql": {"sessions_per_server": 90}}
         self.backup = {"ago": 60, "system": "71"}
         self.keys = {"system": "71", "last_lsn": LSN, "failsafe": [], "sync_leader": "pg1", "standbys": ["pg2"]}
         shared = {"cluster": self.cluster, "config": self.config, "backup": self.backup, "etcd": True, "stopped": []}
-        shared |= {"keys": self.keys, "system": "71"}
+        shared |= {"keys": self.keys, "system": "71", "client": "", "confirms": True}
         self.members = {name: {"xlog": {"received_location": LSN}} for name in NAMES}
         self.seen = {name: shared | {"member": self.members[name]} for name in NAMES}
         self.seen["pg1"] |= {"postgresql": self.server, "vip": True}
@@ -78,6 +81,19 @@ class StatusTests(StatusTest):
         self.expect("2 of 3")
         self.seen["pg1"]["etcd"], self.seen["pg3"]["etcd"] = True, None
         self.expect("2 of 3", "NOT.*majority")
+
+    def test_an_etcd_member_without_data_is_only_added_again_by_a_majority(self):
+        self.seen["pg3"] |= {"etcd": None, "etcd_data": False}
+        self.expect("has no data on pg3", "NOT")
+        self.assertIn("reshape.yml -e really=yes", str(report(self.topology, self.seen, [])))
+        self.seen["pg2"]["etcd"] = None
+        self.assertNotIn("reshape.yml", str(report(self.topology, self.seen, [])))
+
+    def test_only_a_members_invalidated_slot_is_marked(self):
+        self.server["invalid_slots"] = ["subscriber"]
+        self.expect("")
+        self.server["invalid_slots"] += ["pg3"]
+        self.expect("pg3's slot on pg1 was invalidated")
 
     def test_clients_must_reach_the_next_leader(self) -> None:
         self.seen["pg2"]["stopped"] = ["keepalived.service"]

@@ -22,7 +22,7 @@ If something is broken, see [Troubleshooting](TROUBLESHOOTING.md).
 
 ### Check the cluster
 
-On your machine, show the cluster on one screen. Problems are marked with `!`, and make the playbook fail. The last line says whether the cluster would survive losing its leader now. The playbook only reads, and works while hosts are down.
+On your machine, show the cluster on one screen. The first line says whether clients can write. Problems are marked with `!`, and make the playbook fail. The last line says whether the cluster would survive losing its leader now. The playbook only reads, and works while hosts are down.
 
     ansible-playbook status.yml
 

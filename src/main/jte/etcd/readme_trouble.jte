@@ -2,6 +2,12 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{if (cluster.single()) return;}
 !{var v2 = cluster.platform().etcdApi() == EtcdApi.V2;}
+### etcd keeps restarting with `has already been bootstrapped`
+
+This member has lost its data, and the others don't take it back under its old ID. If it has its own disk, check that the disk is mounted at `/var/lib/etcd`. If the data is gone, run this on your machine. It removes the member and adds it again, while PostgreSQL keeps running.
+
+    ansible-playbook reshape.yml -e really=yes
+
 ### Most etcd members are lost for good
 
 Recovery wasn't tested with these files. First, back up `/var/lib/etcd` and the remaining databases. An empty etcd has no record of which replica confirmed the last commits, so any member could become the leader. Then follow "Disaster recovery" in ${v2 ? "the v2 admin guide for your etcd version. The chapter of that name in the operations guide doesn't cover Patroni's keys" : "the operations guide for your etcd version"}.

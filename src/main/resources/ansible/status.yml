@@ -1,5 +1,5 @@
-# Shows the cluster on one screen, and whether it would survive losing its leader now. This playbook only reads, works
-# while hosts are down, and fails if the cluster is unhealthy.
+# Shows on one screen whether clients can write, and whether the cluster would survive losing its leader now. This
+# playbook only reads, works while hosts are down, and fails if the cluster is unhealthy.
 #   ansible-playbook status.yml
 - name: Look for unfinished operations
   ansible.builtin.import_playbook: plays/guard.yml

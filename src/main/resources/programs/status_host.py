@@ -38,11 +38,37 @@ SELECT json_build_object(
     FROM pg_stat_replication,
       (SELECT CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END) AS wal (own)
     WHERE state IN ('streaming', 'catchup')),
+  'connections', (SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend'),
+  'applications', (SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend' AND client_port > 0),
+  'most_connections', current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int,
+  -- Once its replica streams again, an invalidated slot calls itself unreserved, although it is within the limit.
+  'invalid_slots', ARRAY(
+    SELECT slot_name FROM pg_replication_slots
+    WHERE wal_status = 'lost' OR wal_status = 'unreserved' AND coalesce(safe_wal_size > 0, true)),
+  'archive_stuck_on', last_failed_wal,
   'archive_fails', coalesce(last_failed_time > coalesce(last_archived_time, '-infinity'), false),
   'archived_ago', extract(epoch FROM now() - last_archived_time),
   'waiting_for', (
     SELECT extract(epoch FROM now() - min(modification)) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready')
 ) FROM pg_stat_archiver"""
+# Waits for the replicas as a commit would, but writes nothing.
+CONFIRMS = r"""
+DO $$ DECLARE
+  names text := current_setting('synchronous_standby_names');
+  needed int := coalesce(substring(names FROM '(\d+) *\(')::int, 1);
+  flushed pg_lsn;
+BEGIN
+  IF pg_is_in_recovery() OR names = '' OR current_setting('synchronous_commit') IN ('off', 'local') THEN RETURN; END IF;
+  flushed := pg_current_wal_flush_lsn();
+  WHILE clock_timestamp() < now() + interval '5 s' LOOP
+    IF count(*) >= needed FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum') AND flush_lsn >= flushed THEN
+      RETURN;
+    END IF;
+    PERFORM pg_sleep(0.1), pg_stat_clear_snapshot();
+  END LOOP;
+  SET application_name = 'unconfirmed';
+END $$;
+SELECT current_setting('application_name') <> 'unconfirmed'"""
 # Patroni's API hides the quorum and the voters that are down. Its library reads them from any etcd.
 KEYS = """
 import json
@@ -144,6 +170,29 @@ def keepalived(name: str) -> str:
         return f"Keepalived on {name} has earlier files, with which it can be stuck unnoticed. Run site.yml."
 
 
+def client(topology: Json) -> str:
+    """Connects as the applications do. Returns why they couldn't write, or nothing if they could."""
+    endpoint = topology["endpoints"]["write"]
+    login = {
+        "PGHOST": ",".join(endpoint.get("hosts") or [endpoint["host"]]),
+        "PGPORT": str(endpoint["port"]),
+        "PGDATABASE": topology["database"],
+        "PGUSER": topology["application_user"],
+        "PGPASSWORD": Path("/etc/patroni/application_password").read_text(encoding="utf-8").rstrip("\n"),
+        "PGTARGETSESSIONATTRS": "read-write",
+        "PGCONNECT_TIMEOUT": "4",
+        "PGAPPNAME": "status.yml",
+    }
+    if topology["tls"]:
+        login |= {"PGSSLMODE": "verify-full", "PGSSLROOTCERT": topology["authority"]}
+    # PgBouncer accepts a login without a free server connection, so it takes a query to tell.
+    query = ("psql", "-XAtqwc", "SELECT 1")
+    done = subprocess.run(query, input="", capture_output=True, text=True, timeout=15, env=os.environ | login, cwd="/")
+    # With several hosts, libpq prints a line for each.
+    reasons = [line.split(" failed: ")[-1] for line in done.stderr.splitlines() if line and not line[0].isspace()]
+    return ("; ".join(dict.fromkeys(reasons)) or "psql failed") if done.returncode else ""
+
+
 def probes(topology: Json) -> dict[str, Callable[[], object]]:
     here, etcd, data = topology["here"], topology["etcd"], topology["postgresql"]["data_dir"]
 
@@ -174,6 +223,7 @@ def probes(topology: Json) -> dict[str, Callable[[], object]]:
     if "etcd" in here["roles"]:
         health = (etcd["command"], "--command-timeout=3s", f"--endpoints={etcd['url']}", "endpoint", "health")
         found["etcd"] = lambda: run(*health) is not None
+        found["etcd_data"] = lambda: any(Path("/var/lib/etcd", topology["cluster"]).glob("member/wal/*.wal"))
     if "postgresql" in here["roles"]:
         found["cluster"] = lambda: patroni("/cluster")
         found["config"] = lambda: patroni("/config")
@@ -184,6 +234,8 @@ def probes(topology: Json) -> dict[str, Callable[[], object]]:
         found["watchdog"] = watchdog
         found["system"] = lambda: system_identifier(data)
         found["postgresql"] = lambda: json.loads(run(*AS_POSTGRES, "psql", "-XAtqwc", POSTGRESQL))
+        found["client"] = lambda: client(topology)
+        found["confirms"] = lambda: run(*AS_POSTGRES, "psql", "-XAtqwc", CONFIRMS, seconds=15).strip() == "t"
         if topology["backups"]:
             found["backup"] = lambda: backup(topology["backup_stanza"])
         if topology["paired"]:

@@ -14,6 +14,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from status_clients import Clients
 from status_election import MB, WITHOUT_WAITING, Election, Member, shared_commit_mode
 
 Json = dict[str, Any]
@@ -88,6 +89,8 @@ class Status:
         }
         keys = next(filter(None, map(self.facts("keys").get, asked)), None)
         self.election = Election(list(self.candidates.values()), keys, self.config) if keys and self.config else None
+        attempts = self.facts("client") | dict.fromkeys(self.late("client"), "no answer in time")
+        self.clients = Clients(topology, attempts, self.server, self.facts("confirms").get(self.leader))
 
     def facts(self, key: str) -> Json:
         return {name: host[key] for name, host in self.seen.items() if host.get(key) is not None}
@@ -106,6 +109,26 @@ class Status:
 
     def takes_vip(self, name: str) -> bool:
         return not self.facts("keepalived").get(name)
+
+    def access(self) -> Iterator[Row]:
+        if self.standby:
+            return
+        clients = self.clients
+        for error, names in clients.failures.items():
+            yield Row("Clients", f"{clients.address} fails from {', '.join(names)}: {error}", True)
+        if not clients.attempts:
+            yield Row("Clients", f"no database host could try {clients.address}", True)
+        elif not clients.failures:
+            yield Row("Clients", f"{self.topology['application_user']} reaches the leader at {clients.address}")
+        if self.works and clients.confirms is None:
+            yield Row("Commits", f"{self.leader} didn't say whether its replicas confirm them", True)
+        elif self.works and not clients.confirms:
+            yield Row("Commits", "the replicas didn't confirm the leader's latest WAL within 5 s", True)
+        if self.server:
+            used, most = clients.connections
+            yield Row("Connections", f"{used} of {most} in use on {self.leader}", clients.exhausted)
+        if clients.exhausted:
+            yield Row("What helps", "Close idle sessions, or shrink the applications' pools. See pg_stat_activity.")
 
     def hosts(self) -> Iterator[Row]:
         for name in (host["name"] for host in self.topology["hosts"]):
@@ -146,6 +169,10 @@ class Status:
             wanted = [] if self.standby and not self.topology["paired"] else [self.leader]
             wrong = len(holders) != 1 if self.named("haproxy") else holders != wanted
             yield Row("VIP", f"{self.topology['vip']['address']} on {' and '.join(holders) or 'no host'}", wrong)
+            if len(holders) > 1 and self.named("haproxy"):
+                spare = next(name for name in holders if name != self.leader)
+                yield Row("VIP", "these hosts don't hear each other, so clients keep losing their sessions", True)
+                yield Row("What helps", f"Stop Keepalived on {spare} until the link between them works again.")
             for name, refusal in self.facts("keepalived").items():
                 if refusal and not self.has_stopped(name, "keepalived"):
                     yield Row("VIP", refusal, True)
@@ -189,6 +216,14 @@ class Status:
                 else:
                     yield Row("What helps", "Only if you accept a single copy of new commits, run on a database host:")
                     yield Row("", f"hactl edit-config --force -s synchronous_mode=false {SAFE_LIMITS}")
+
+    def slots(self) -> Iterator[Row]:
+        """Patroni doesn't replace an invalidated slot, but it creates a missing one."""
+        members = {re.sub("[-.]", "_", name.lower()): name for name in self.named("postgresql")}
+        for host, server in self.facts("postgresql").items():
+            for slot in sorted(members.keys() & server.get("invalid_slots", [])):
+                yield Row("Slot", f"{members[slot]}'s slot on {host} was invalidated, so it keeps no WAL", True)
+                yield Row("What helps", f"On {host}, run: pg-ha-cluster renew-slot {slot}")
 
     def straggler(self) -> str:
         """Returns the replica that the next leader's commits would wait for, if it is well behind that leader."""
@@ -250,6 +285,7 @@ class Status:
             if slow := self.slow_etcd():
                 text += f", no answer in time from {', '.join(slow)}"
             yield Row("etcd", text + (f". See journalctl -u etcd on {', '.join(down)}." if down else ""), bool(down))
+            yield from self.empty_etcd()
         elif self.cluster:
             yield Row("etcd", "your own etcd answers Patroni. Its members aren't checked.")
         if not self.cluster:
@@ -258,6 +294,14 @@ class Status:
             yield Row("Patroni", f"gets no answer from etcd on {', '.join(cut_off)}", True)
         elif not self.election and self.is_in_doubt():
             yield Row("Patroni", "its keys in etcd couldn't be read in time", True)
+
+    def empty_etcd(self) -> Iterator[Row]:
+        if empty := " and ".join(name for name, has_data in self.facts("etcd_data").items() if not has_data):
+            yield Row("etcd", f"has no data on {empty}. First check that its disk is mounted.", True)
+            if self.lacks_majority():
+                yield Row("What helps", "If the data is gone, see TROUBLESHOOTING.md.")
+            else:
+                yield Row("What helps", "If the data is gone, run ansible-playbook reshape.yml -e really=yes")
 
     def other_site(self) -> Iterator[Row]:
         if not self.topology["paired"]:
@@ -297,6 +341,9 @@ class Status:
         if waiting is not None and (self.server["archive_fails"] or waiting > LONGEST_WAIT):
             text = f"broken: WAL has waited for {span(waiting)}. See journalctl -u patroni on {self.leader}."
             yield Row("Archiving", text, True)
+            if self.server["archive_fails"] and self.topology["backups"]:
+                stuck = self.server["archive_stuck_on"]
+                yield Row("What helps", f'It fails on {stuck}. See "WAL archiving fails" in TROUBLESHOOTING.md.')
         elif lost:
             yield Row("Archiving", f"WAL was lost in the last day. Run pg-ha-backup check on {lost[0]}.", True)
         elif self.topology["backups"]:
@@ -446,10 +493,12 @@ class Status:
 
 def report(topology: Json, seen: dict[str, Json], unfinished: list[str]) -> Json:
     if not seen:
-        return {"healthy": False, "lines": ["No host answers, so the cluster's state is unknown. Check SSH and sudo."]}
+        unknown = "No host answers, so it is unknown whether clients can write. Check SSH and sudo."
+        return {"healthy": False, "lines": [unknown]}
     status = Status(topology, seen, unfinished)
-    rows = [*status.leadership(), *status.replication(), *status.settings(), *status.hosts(), *status.etcd()]
-    rows += [*status.other_site(), *status.backups(), *status.archiving(), *status.identity(), *status.resources()]
+    rows = [*status.access(), *status.leadership(), *status.replication(), *status.slots(), *status.settings()]
+    rows += [*status.hosts(), *status.etcd(), *status.other_site()]
+    rows += [*status.backups(), *status.archiving(), *status.identity(), *status.resources()]
     waiting = [name for name, pending in status.facts("pending").items() if pending]
     waiting += [name for name, member in status.members.items() if member.get("pending_restart")]
     if waiting and not unfinished:
@@ -458,7 +507,8 @@ def report(topology: Json, seen: dict[str, Json], unfinished: list[str]) -> Json
     healthy = not any(row.problem for row in rows)
     title = f"{topology['cluster']} is " + ("healthy." if healthy else "NOT healthy. The problems are marked with !")
     lines = [f"{'!' if row.problem else ' '} {row.label:<13}{row.text}" for row in rows]
-    return {"healthy": healthy, "lines": [title, *lines, status.verdict()]}
+    opening = "Clients don't write here, because this is a standby." if status.standby else status.clients.verdict()
+    return {"healthy": healthy, "lines": [opening, title, *lines, status.verdict()]}
 
 
 if __name__ == "__main__":

@@ -8,8 +8,10 @@ pg-ha-cluster differences  lists settings in etcd that differ from bootstrap.dcs
 pg-ha-cluster apply        writes the file's settings to etcd, removes slots that left the file, and keeps the rest
 pg-ha-cluster waits        prints "leader" or "replica" if PostgreSQL on this host needs a restart
 pg-ha-cluster weak-commits prints the SQL that helps if a database, role or session commits without waiting
+pg-ha-cluster renew-slot S drops the invalidated slot S on this host, so that Patroni creates it again
 """
 
+import contextlib
 import copy
 import time
 from collections.abc import Iterator, Sequence
@@ -18,7 +20,7 @@ from typing import Any
 
 from pg_ha import commits, config, patroni, sites, strict
 from pg_ha.patroni import Json, ask
-from pg_ha.system import Failure, dispatch
+from pg_ha.system import Failure, become_postgres, dispatch, sql
 
 # These settings can't be lower on a replica than on the leader.
 NOT_LESS_THAN_THE_LEADER = (
@@ -277,6 +279,22 @@ def waits() -> None:
         print("leader" if member["role"] in ("primary", "master", "standby_leader") else "replica")
 
 
+def renew_slot(name: str) -> None:
+    become_postgres()
+    slot = """FROM pg_replication_slots
+        WHERE slot_name = :'slot' AND slot_type = 'physical' AND wal_status IN ('lost', 'unreserved');"""
+    if not sql(f"SELECT 1 {slot}", "-v", f"slot={name}"):
+        raise Failure(f"This host has no invalidated physical slot named {name}.")
+    # The replica reconnects at once, and can take the slot again before it is dropped.
+    drop = f"SELECT pg_terminate_backend(active_pid, 2000), pg_drop_replication_slot(slot_name) {slot}"
+    for _ in range(10):
+        with contextlib.suppress(Failure):
+            sql(drop, "-v", f"slot={name}")
+            print(f"Dropped {name}. Patroni creates it again within one loop_wait.")
+            return
+    raise Failure(f"The slot {name} is still in use. Stop Patroni on its replica, and run this again.")
+
+
 def main(words: Sequence[str]) -> None:
     dispatch(
         __doc__,
@@ -289,6 +307,7 @@ def main(words: Sequence[str]) -> None:
             "apply": apply,
             "waits": waits,
             "weak-commits": commits.print_remedies,
+            "renew-slot": renew_slot,
         },
         words,
     )

@@ -162,11 +162,11 @@ enum Check {
 			"def broken(:\n"),
 
 	/** Compiles the program and prints its usage. */
-	RESHAPE("plays/(?!status_election).*\\.py", "python3 -W error \"$1\" 2>&1 | grep -q \"^$(basename \"$1\") [A-Z]\"",
+	RESHAPE("plays/(?!status_(clients|election)).*\\.py", "python3 -W error \"$1\" 2>&1 | grep -q \"^$(basename \"$1\") [A-Z]\"",
 			"def broken(:\n"),
 
 	/** Python files that are only imported. */
-	CALLBACK("(callback_plugins/.*|plays/status_election)\\.py", "python3 -W error -m ast \"$1\" >/dev/null",
+	CALLBACK("(callback_plugins/.*|plays/status_(clients|election))\\.py", "python3 -W error -m ast \"$1\" >/dev/null",
 			"def broken(:\n"),
 
 	/** Compiles the script with warnings enabled and prints its usage. */

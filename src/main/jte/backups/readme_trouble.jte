@@ -2,13 +2,21 @@
 @import dev.pghaadvisor.plan.shape.Role
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var where = cluster.addOns().s3() ? "the leader" : cluster.view().names(Role.PGBACKREST);}
+### WAL archiving fails
+
+`journalctl -u patroni` on the leader has pgBackRest's error. Usually, the repository is [down](#the-repository-is-down) or [full](#the-repository-is-full).
+
+After failovers, a file can also fail with `already exists in the repo1 archive with a different checksum`. If the next line says `left over from an earlier timeline`, archiving goes on, and nothing is lost.
+
+If the same file keeps failing, another server has archived different WAL under its name, such as a restored copy. Stop that server's archiving, and never overwrite the repository's file. On the leader, copy the file from `pg_wal` to a safe place, and rename its `.ready` file in `pg_wal/archive_status` to `.done`. Earlier backups can't be restored past that file, so then run `pg-ha-backup full` on ${where}.
+
 ### The repository is down
 
 ${cluster.single() ? "Writes continue." : "Writes and failovers continue."} Up to ${Restore.queue(cluster.plan())} MB of WAL is queued on the leader. Beyond that limit, WAL is dropped to protect the disk. To run `site.yml` during the outage, add `--skip-tags repository${cluster.addOns().s3() ? "" : " --limit '!pgbackrest'"}`.
 
 ### WAL is missing from the backups
 
-After a failover, WAL can seem to be missing for a few minutes. The next `pg-ha-backup check` withdraws the alert if that WAL has arrived, or if the new leader's timeline doesn't need it.
+After a failover, WAL can seem to be missing for a few minutes. The leader's next `pg-ha-backup check` sends the files that it still has. It withdraws the alert if that WAL has arrived, or if the new leader's timeline doesn't need it.
 
 Otherwise, the WAL was dropped, or a leader failed before archiving it. You can't restore to a point between the gap and the next backup. Once the repository is available, that backup starts within 15 minutes. The alert lasts a day, or until you run `pg-ha-backup acknowledge` on the affected hosts.
 

@@ -21,6 +21,31 @@ answers() {
 	@endif
 }
 
+# When a leader dies, a replica can keep the part of the last WAL file that it had received. If that replica leads later,
+# a checkpoint queues each old file without a status (PostgreSQL, xlogarchive.c, XLogArchiveCheckDone), and Patroni
+# deletes every status after a crash (rewind.py, ensure_clean_shutdown). pgBackRest refuses the leftover, because it has
+# another copy, so all later WAL would wait for good.
+# leftover PATH: succeeds if this file is from an earlier timeline, and no restore needs this copy of it.
+leftover() {
+	name=$(basename "$1")
+	history=$(find "$(dirname "$1")/" -maxdepth 1 -name '*.history' | LC_ALL=C sort | tail -n 1)
+	timeline=$((0x$(echo "$name" | cut -c1-8)))
+	[ -n "$history" ] && [ $timeline -lt $((0x$(basename "$history" .history))) ] || return 1
+	# A restore skips abandoned timelines, and reads the file with the fork from the next timeline.
+	fork=$(awk -v timeline=$timeline '$1 == timeline { sub("/", " * 4294967296 + 0x", $2); print "0x" $2 }' "$history") || return 1
+	end=$((0x$(echo "$name" | cut -c9-16) * 4294967296 + (0x$(echo "$name" | cut -c17-24) + 1) * $(wc -c <"$1")))
+	# shellcheck disable=SC2004
+	[ -n "$fork" ] && [ $end -le $(($fork)) ] || return 0
+	# Before the fork, the repository's copy must have every record of this one. Their padding can differ.
+	work=$state/compared
+	rm -rf $work && mkdir $work && cp "$1" $work && records "$work/$name" >$work/ours && rm "$work/$name" &&
+		pgbackrest --stanza=${host.stanza()} archive-get "$name" "$work/$name" &&
+		records "$work/$name" | head -n "$(wc -l <$work/ours)" | cmp -s - $work/ours
+}
+records() {
+	${host.platform().binDir()}/pg_waldump "$1" 2>/dev/null | grep ^rmgr
+}
+
 case $1 in
 push)
 	# The background process checks the queue size only between batches. A batch takes hours if every upload times
@@ -33,6 +58,11 @@ push)
 	# dropped. An empty record is never withdrawn.
 	case $said in *"dropped WAL file"*) true >$state/gap ;; esac
 	[ -z "$said" ] || echo "$said" >&2
+	# 45 means that the repository has this file with another checksum.
+	if [ $status -eq 45 ] && leftover "$2"; then
+		echo "$2 is left over from an earlier timeline. The repository keeps its own copy." >&2
+		exit 0
+	fi
 	exit $status
 	;;
 get)

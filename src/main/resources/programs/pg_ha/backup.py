@@ -11,6 +11,7 @@
   pg-ha-backup acknowledge  clears that alert
 """
 
+import contextlib
 import datetime
 import fcntl
 import itertools
@@ -67,6 +68,20 @@ def gaps(repository: Repository) -> Iterator[tuple[int, int]]:
                 continue
             if last < position(later["lsn"]["start"]) // SEGMENT:
                 yield max(until, moment), later["timestamp"]["stop"]
+
+
+def send_inherited(chain: Chain) -> None:
+    """A replica marks WAL as archived when it receives it, so its promotion skips what a dead leader hadn't sent."""
+    last, _, gap = chain.wal()
+    if not gap:
+        return
+    archived = chain.archived(last + 1)
+    for file in sorted((config.section("postgresql").path("data_dir") / "pg_wal").glob("[0-9A-F]" * 24)):
+        timeline, number = int(file.name[:8], 16), int(file.name[8:16] + file.name[22:], 16)
+        # Only the files before a timeline's fork are complete.
+        complete = timeline < chain.timeline and number < chain.ends.get(timeline, 0) // SEGMENT
+        if complete and number > last and number not in archived:
+            pgbackrest("--no-archive-async", "--reset-archive-push-queue-max", "archive-push", str(file))
 
 
 def reach(chain: Chain) -> tuple[int, bool]:
@@ -148,6 +163,10 @@ def check() -> None:
         write(checked, " ".join(["0", *known]) + "\n")
         raise
     write(checked, f"1 {repository.last_backup()}\n")
+    if on_database_host() and leads():
+        # If this fails, the status below names the cause or the gap.
+        with contextlib.suppress(Failure):
+            send_inherited(Chain(repository, repository.timeline()))
     status(repository)
     if lost := lost_wal.read():
         raise Failure(

@@ -1,5 +1,7 @@
 """What a random sequence can do to the cluster in the current folder, and see of it."""
 
+import contextlib
+import itertools
 import json
 import re
 import subprocess
@@ -42,6 +44,7 @@ class Cluster:
         self.down = {}
         self.last_leader = self.members[0]
         self.playbook = None
+        self.writer = Writer()
 
     def having(self, role):
         return [name for name, host in self.hosts.items() if role in host["roles"]]
@@ -79,6 +82,11 @@ class Cluster:
         self.last_leader = next((name for name, role in self.roles().items() if role == "leader"), self.last_leader)
         return self.last_leader
 
+    def sql(self, statement):
+        """Doesn't wait for a replica, so that it also works while commits hang."""
+        psql = f'psql -XAtq -v ON_ERROR_STOP=1 -c "SET synchronous_commit = local" -c "{statement}"'
+        return self.on(self.leader(), f"runuser -u postgres -- {psql}")
+
     def holders(self):
         has_it = f"ip -o address show to {self.vip} | grep ."
         return [name for name in self.having("keepalived") if self.on(name, has_it)]
@@ -114,11 +122,17 @@ class Writer(threading.Thread):
         super().__init__(daemon=True)
         # Each confirmed number, with the times at which its commit began and ended.
         self.confirmed = []
+        self.leaving = threading.Event()
 
     def run(self):
         number, session = time.time_ns(), None
         while True:
             number += 1
+            if self.leaving.is_set():
+                self.leaving.clear()
+                session = session and session.close()
+                # Another client can take the free connection meanwhile.
+                time.sleep(3)
             try:
                 if not session:
                     session = psycopg2.connect(self.OPTIONS)
@@ -135,8 +149,19 @@ class Writer(threading.Thread):
                 time.sleep(0.2)
             time.sleep(0.05)
 
+    def reconnect(self):
+        self.leaving.set()
+        return True
+
+    def down_for(self):
+        return time.monotonic() - self.confirmed[-1][2] if self.confirmed else 0
+
+    def longest_gap(self, since):
+        ends = [since, *(end for _, _, end in self.confirmed[:] if end > since), time.monotonic()]
+        return max(later - earlier for earlier, later in itertools.pairwise(ends))
+
     def query(self, statement):
-        with psycopg2.connect(self.OPTIONS) as session, session.cursor() as cursor:
+        with contextlib.closing(psycopg2.connect(self.OPTIONS)) as session, session, session.cursor() as cursor:
             cursor.execute(statement)
             return cursor.fetchall() if cursor.description else []
 
@@ -149,3 +174,24 @@ class Writer(threading.Thread):
         ends = [end for _, began, end in self.confirmed[:] if began > since]
         starts = [end for before, end in zip([0, *ends], ends, strict=False) if end - before > 3]
         return starts[-1] if ends and ends[-1] - starts[-1] >= steady else None
+
+
+class Hoarder(threading.Thread):
+    """Takes every free connection, like an application that leaks them."""
+
+    def __init__(self):
+        super().__init__(daemon=True)
+        self.refused, self.released = threading.Event(), threading.Event()
+
+    def run(self):
+        with contextlib.ExitStack() as sessions:
+            while not self.released.is_set():
+                try:
+                    sessions.callback(psycopg2.connect("connect_timeout=5").close)
+                except psycopg2.Error:
+                    self.refused.set()
+                    time.sleep(0.2)
+
+    def release(self):
+        self.released.set()
+        return not self.is_alive()

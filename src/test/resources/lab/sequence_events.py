@@ -9,7 +9,7 @@ import subprocess
 import time
 from pathlib import Path
 
-from sequence_cluster import lab
+from sequence_cluster import Hoarder, lab, within
 
 SERVICES = {"postgresql": "patroni", "etcd": "etcd", "haproxy": "haproxy", "keepalived": "keepalived"}
 OTHER_SETTINGS = {"ttl": 90, "primary_start_timeout": 300, "maximum_lag_on_failover": 1024, "failsafe_mode": False}
@@ -48,6 +48,67 @@ def slow_link(cluster, dice):
     name = victim(cluster, dice, cluster.members)
     if name and cluster.on(name, "tc qdisc replace dev eth0 root tbf rate 1mbit burst 16kb latency 50ms"):
         return f"{name}'s link is slow", lambda: cluster.on(name, "tc qdisc del dev eth0 root || :")
+
+
+def deafen(cluster, name, to):
+    """Drops what one host gets from another, and returns what undoes that. So does a reboot."""
+    table = f"inet broken{time.time_ns()}"
+    chain = f"type filter hook input priority -10; ip saddr {cluster.hosts[to]['address']} drop;"
+    cluster.on(name, f"nft 'table {table} {{ chain input {{ {chain} }}; }}'")
+    return lambda: cluster.on(name, f"nft 'add table {table}; delete table {table}'")
+
+
+def link(cluster, dice):
+    """The link between the VIP's host and the leader is hit more often than its share."""
+    names = cluster.up()
+    dice.shuffle(names)
+    aimed = cluster.up([*cluster.holders()[:1], cluster.leader()]) if dice.random() < 0.5 else []
+    ends = list(dict.fromkeys(aimed + names))[:2]
+    return ends if len(ends) == 2 else None
+
+
+def one_way_link(cluster, dice, ends=None):
+    if ends := ends or link(cluster, dice):
+        return f"{ends[0]} hears nothing from {ends[1]}", deafen(cluster, *ends)
+
+
+def broken_link(cluster, dice, ends=None):
+    if ends := ends or link(cluster, dice):
+        there, back = deafen(cluster, *ends), deafen(cluster, *ends[::-1])
+        return f"{ends[0]} and {ends[1]} lose each other", lambda: there() and back()
+
+
+def way_to_the_leader(cluster, dice):
+    """Returns the link that writes take, and moves the VIP so that there is one. The simple design gets a replica's."""
+    leader = cluster.leader()
+    if not cluster.having("haproxy"):
+        return dice.choice([name for name in cluster.members if name != leader]), leader
+    if cluster.holders() == [leader]:
+        cluster.on(leader, "systemctl stop keepalived; sleep 3; systemctl start keepalived; sleep 5")
+    return within(10, cluster.holders)[0], leader
+
+
+def leader_unheard(cluster, dice):
+    return one_way_link(cluster, dice, way_to_the_leader(cluster, dice))
+
+
+def leader_unlinked(cluster, dice):
+    return broken_link(cluster, dice, way_to_the_leader(cluster, dice))
+
+
+def exhausted_connections(cluster, dice):
+    hoarder = Hoarder()
+    hoarder.start()
+    hoarder.refused.wait(90)
+    cluster.writer.reconnect()
+    return "an application takes every free connection", hoarder.release
+
+
+def etcd_without_data(cluster, dice):
+    name = victim(cluster, dice, cluster.having("etcd"))
+    erase = f"systemctl stop etcd && rm -r /var/lib/etcd/{cluster.name}/member && systemctl start --no-block etcd"
+    if name and cluster.on(name, erase):
+        return f"etcd loses its data on {name}", None
 
 
 def crash(cluster, dice):
@@ -112,6 +173,13 @@ def commits_without_waiting(cluster, dice):
     return setting(cluster, "-p", "synchronous_commit", dice.choice(["off", "local"]))
 
 
+def database_without_waiting(cluster, dice):
+    owner = dice.choice(["DATABASE app", "ROLE app", "ROLE app IN DATABASE app"])
+    change, reset = f"ALTER {owner} SET synchronous_commit = off", f"ALTER {owner} RESET synchronous_commit"
+    done = cluster.sql(change)
+    return change + ("" if done else ", which failed"), lambda: cluster.sql(reset) and cluster.writer.reconnect()
+
+
 def other_mode(cluster, dice):
     name = dice.choice(["synchronous_mode", "synchronous_mode_strict"]) if cluster.strict else "synchronous_mode"
     return setting(cluster, "-s", name, not cluster.files["bootstrap"]["dcs"].get(name))
@@ -135,8 +203,14 @@ def site(cluster, dice):
         return "site.yml starts", lambda: cluster.playbook.poll() is not None
 
 
-FAILURES = [power_loss, cut, freeze, slow_link, crash, kill]
+FAILURES = [power_loss, cut, freeze, slow_link, crash, kill, one_way_link, broken_link, exhausted_connections]
 CHORES = [cold_start, restart, stop, pause, commits_without_waiting, other_mode, other_setting, switchover, site]
+CHORES += [database_without_waiting]
+# Each of these hits a healthy cluster once.
+ALONE = [leader_unheard, leader_unlinked, exhausted_connections, database_without_waiting, etcd_without_data]
+LINKS = [leader_unheard, leader_unlinked, one_way_link, broken_link]
+# The words with which a report admits that this fault can stop writes for as long as it lasts.
+ADMISSIONS = {exhausted_connections: "use up all connections", slow_link: "link to the replicas is too slow"}
 
 
 def draw(seed):

@@ -147,6 +147,10 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		if (OtherSite.of(cluster.plan()).isEmpty() && !cluster.survival().spansSites()) {
 			keys.add("site");
 		}
+		if (cluster.plan().synchronous().on()) {
+			keys.add("slow-link");
+		}
+		keys.add("connections");
 		keys.add("mistake");
 		return keys.stream().map((key) -> Message.of("limit." + key)).toList();
 	}

@@ -150,6 +150,14 @@ public final class Servers implements AutoCloseable {
 			.orThrow();
 	}
 
+	/** Reads a server's journal from its disk, so it also works while the server is off. */
+	public String journal(String name) {
+		return this.enclosure
+			.command("journalctl", "--directory", disk(name) + "/var/log/journal", "--output", "short-precise")
+			.run()
+			.text();
+	}
+
 	public Machine machine(String name) {
 		Machine machine = this.machines.get(name);
 		if (machine == null) {

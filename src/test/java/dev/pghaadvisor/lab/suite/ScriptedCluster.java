@@ -246,6 +246,12 @@ final class ScriptedCluster implements AutoCloseable {
 		return type.getProtectionDomain().getCodeSource().getLocation().getPath();
 	}
 
+	void saveJournals(Path folder) throws IOException {
+		for (String name : this.addresses.keySet()) {
+			Files.writeString(folder.resolve(name + ".journal.log"), this.servers.journal(name));
+		}
+	}
+
 	String shell() {
 		return String.join(" ", this.servers.person());
 	}

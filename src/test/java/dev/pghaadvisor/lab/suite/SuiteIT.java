@@ -60,6 +60,9 @@ class SuiteIT {
 			System.out.println(figure.group());
 			reporter.publishEntry(script, figure.group(1));
 		});
+		if (output.failed()) {
+			this.cluster.saveJournals(log.getParent());
+		}
 		if (output.failed() && LabOption.KEEP.given()) {
 			System.out.println(script + " failed. The cluster runs until you press Ctrl-C: " + this.cluster.shell());
 			this.cluster.serve(KEPT_FOR, () -> true);

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Messages;
@@ -35,6 +36,9 @@ final class Contrasts {
 		rows.put(text("waiting"), (one) -> text("waiting." + one.waitingQuery().id()));
 		rows.put(text("reads"), (one) -> text("reads." + one.reads().id()));
 		rows.put(text("other-host"), (one) -> text("other-host." + one.shape().design().id()));
+		if (designs.stream().allMatch((one) -> one.shape().entry() == ClientAccess.KEEPALIVED)) {
+			rows.put(text("link"), (one) -> text("link." + one.shape().design().id()));
+		}
 		rows.put("Planned switchover", (one) -> text(one.shape().holdsClients() ? "held" : "dropped"));
 		rows.put(text("path"), (one) -> text("path." + path(one.shape())));
 		rows.put(text("address"), (one) -> text("address." + path(one.shape())));

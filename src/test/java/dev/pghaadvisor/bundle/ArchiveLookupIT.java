@@ -11,7 +11,6 @@ import java.util.Map;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.addon.Backups;
 import dev.pghaadvisor.review.Reviews;
-import dev.pghaadvisor.support.Command;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,14 +78,11 @@ class ArchiveLookupIT {
 	}
 
 	private boolean fetches(String name) {
-		return !Command
-			.of("sh", "-c", "cd \"$0\" && PATH=.:$PATH pg-ha-pgbackrest get \"$1\" file", this.folder.toString(), name)
-			.run()
-			.failed();
+		return new StandIns(this.folder).passes("pg-ha-pgbackrest get " + name + " file");
 	}
 
 	private void program(String name, String text) throws IOException {
-		assertThat(Files.writeString(this.folder.resolve(name), text).toFile().setExecutable(true)).isTrue();
+		new StandIns(this.folder).add(name, text);
 	}
 
 }

@@ -22,8 +22,8 @@ public record ClientSettings(List<Message> notes, List<Driver> drivers) {
 
 	/** The snippets of each section. Each has a template {@code bundle/client_ID.jte}. */
 	private static final List<List<String>> SECTIONS = List.of(List.of("spring", "sockets"), List.of("django"),
-			List.of("rails"), List.of("laravel"), List.of("service", "unit"), List.of("libpq"), List.of("hikari"), List.of("jdbc"),
-			List.of("node"), List.of("pgx"), List.of("asyncpg"), List.of("npgsql"));
+			List.of("rails"), List.of("laravel"), List.of("service", "unit"), List.of("libpq"), List.of("hikari"),
+			List.of("jdbc"), List.of("node"), List.of("pgx"), List.of("asyncpg"), List.of("npgsql"));
 
 	public ClientSettings {
 		notes = List.copyOf(notes);

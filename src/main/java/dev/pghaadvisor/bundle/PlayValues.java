@@ -40,8 +40,10 @@ final class PlayValues {
 		values.put("locales",
 				plan.inventory().locale().builtIn() ? List.of() : List.of(plan.inventory().locale().name()));
 		values.put("holds_clients", plan.shape().holdsClients());
-		values.put("postgresql", ordered("version", platform.postgresql(), "data_dir", cluster.dataDir(),
-				"max_connections", Integer.parseInt(plan.postgres().value("max_connections")), "sessions_per_server", plan.sessionsPerServer()));
+		values.put("postgresql",
+				ordered("version", platform.postgresql(), "data_dir", cluster.dataDir(), "max_connections",
+						Integer.parseInt(plan.postgres().value("max_connections")), "sessions_per_server",
+						plan.sessionsPerServer()));
 		values.put("patroni", ordered("ttl", plan.patroni().ttl(), "loop_wait", plan.patroni().loopWait(), "curl",
 				cluster.view().curlToPatroni()));
 		values.put("replication", ordered("synchronous", plan.synchronous().on(), "strict", plan.synchronous().strict(),

@@ -43,8 +43,13 @@ class ArchivePushIT {
 	void skipsOnlyWhatNoRestoreNeeds(String situation, String name, int status, String archived, boolean skipped)
 			throws IOException {
 		StandIns host = new StandIns(this.folder);
-		host.add("archive", BUNDLE.file("hosts/pg1" + Backups.WAL).text().replace(Backups.STATE, ".").replaceAll("/usr/lib/\\S+/bin/", ""));
-		host.add("pgbackrest", "#!/bin/sh\n[ $2 = archive-get ] || exit %d\necho rmgr %s >$4".formatted(status, archived));
+		host.add("archive",
+				BUNDLE.file("hosts/pg1" + Backups.WAL)
+					.text()
+					.replace(Backups.STATE, ".")
+					.replaceAll("/usr/lib/\\S+/bin/", ""));
+		host.add("pgbackrest",
+				"#!/bin/sh\n[ $2 = archive-get ] || exit %d\necho rmgr %s >$4".formatted(status, archived));
 		host.add("pg_waldump", "#!/bin/sh\nhead -n 1 $1");
 		Path wal = Files.createDirectories(this.folder.resolve("pg_wal/archive_status")).getParent();
 		Files.writeString(wal.resolve("00000002.history"), "1\t0/5000000\tfailover\n");

@@ -16,7 +16,9 @@ record StandIns(Path folder) {
 	}
 
 	boolean passes(String commands) {
-		return !Command.of("sh", "-c", "cd \"$0\" && PATH=.:$PATH && " + commands, this.folder.toString()).run().failed();
+		return !Command.of("sh", "-c", "cd \"$0\" && PATH=.:$PATH && " + commands, this.folder.toString())
+			.run()
+			.failed();
 	}
 
 }

@@ -44,7 +44,8 @@ class VipCheckIT {
 			not reloaded yet,         <html>,  yes yes,       true
 			silent peers,             no no,   '',            true
 			""")
-	void onlyAStrandedHaproxyGivesUpTheVip(String situation, String own, String peer, boolean keeps) throws IOException {
+	void onlyAStrandedHaproxyGivesUpTheVip(String situation, String own, String peer, boolean keeps)
+			throws IOException {
 		Files.writeString(this.folder.resolve("own"), own);
 		Files.writeString(this.folder.resolve("peer"), peer);
 		assertThat(install("full-3", "debian-13").passes("check.sh alive")).as(situation).isEqualTo(keeps);
@@ -55,7 +56,8 @@ class VipCheckIT {
 	@CsvSource({ "simple-3, leads, true", "simple-3, answers, true", "simple-3, '', false", "simple-3, lead, false",
 			"simple-3, leads pool, false", "simple-3, alive, false", "full-3, together, true", "full-3, '', false",
 			"full-3, leads, false", "full-5, '', true", "full-5, alvie, false" })
-	void onlyTheCallsOfReleasedFilesPassAndEachCanFail(String size, String arguments, boolean known) throws IOException {
+	void onlyTheCallsOfReleasedFilesPassAndEachCanFail(String size, String arguments, boolean known)
+			throws IOException {
 		StandIns host = install(size, "debian-13");
 		assertThat(host.passes("check.sh " + arguments)).isEqualTo(known);
 		assertThat(host.passes("touch refusing; check.sh " + arguments)).isFalse();
@@ -70,8 +72,10 @@ class VipCheckIT {
 
 	private StandIns install(String size, String platform) throws IOException {
 		Map<String, Object> layout = Map.of("design", size.split("-")[0], "size", size);
-		Bundle bundle = Components.bundle(Reviews.ADVISOR.consult(Map.of("platform", platform), layout).plan(), Map.of());
-		String check = bundle.file("hosts/" + (size.equals("full-5") ? "lb1" : "pg1") + "/etc/keepalived/check.sh").text();
+		Bundle bundle = Components.bundle(Reviews.ADVISOR.consult(Map.of("platform", platform), layout).plan(),
+				Map.of());
+		String check = bundle.file("hosts/" + (size.equals("full-5") ? "lb1" : "pg1") + "/etc/keepalived/check.sh")
+			.text();
 		StandIns host = new StandIns(this.folder);
 		host.add("check.sh", check.replace("/usr/bin/", ""));
 		host.add("curl", CURL);

@@ -57,7 +57,8 @@ public final class Servers implements AutoCloseable {
 
 	private final Thread hook = new Thread(this::forget, "servers-forget");
 
-	private Servers(Platform platform, Map<String, String> addresses, String networkInterface, int diskGb, List<String> mounts) {
+	private Servers(Platform platform, Map<String, String> addresses, String networkInterface, int diskGb,
+			List<String> mounts) {
 		this.diskGb = diskGb;
 		this.mounts = mounts;
 		Runtime.getRuntime().addShutdownHook(this.hook);
@@ -150,7 +151,9 @@ public final class Servers implements AutoCloseable {
 			.orThrow();
 	}
 
-	/** Reads a server's journal from its disk, so it also works while the server is off. */
+	/**
+	 * Reads a server's journal from its disk, so it also works while the server is off.
+	 */
 	public String journal(String name) {
 		return this.enclosure
 			.command("journalctl", "--directory", disk(name) + "/var/log/journal", "--output", "short-precise")
@@ -220,7 +223,8 @@ public final class Servers implements AutoCloseable {
 		return boot(platform, addresses, networkInterface, USUAL_DISK_GB);
 	}
 
-	public static Servers boot(Platform platform, Map<String, String> addresses, String networkInterface, int diskGb, String... mounts) {
+	public static Servers boot(Platform platform, Map<String, String> addresses, String networkInterface, int diskGb,
+			String... mounts) {
 		Servers servers = new Servers(platform, addresses, networkInterface, diskGb, List.of(mounts));
 		try {
 			servers.waitForSsh(addresses);

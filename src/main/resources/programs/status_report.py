@@ -343,7 +343,7 @@ class Status:
             yield Row("Archiving", text, True)
             if self.server["archive_fails"] and self.topology["backups"]:
                 stuck = self.server["archive_stuck_on"]
-                yield Row("What helps", f'It fails on {stuck}. See "WAL archiving fails" in TROUBLESHOOTING.md.')
+                yield Row("What helps", f"Look for {stuck} in that journal. TROUBLESHOOTING.md explains the errors.")
         elif lost:
             yield Row("Archiving", f"WAL was lost in the last day. Run pg-ha-backup check on {lost[0]}.", True)
         elif self.topology["backups"]:

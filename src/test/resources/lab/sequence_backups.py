@@ -7,8 +7,9 @@ from sequence_cluster import Broken, within
 COPY = "/var/lib/postgresql/from-first-backup"
 # rehearse.yml would choose the newest backup, and replay none of the failovers.
 RESTORE = """runuser -u postgres -- sh -ec '
-    pgbackrest --stanza={stanza} restore --set={label} --pg1-path={copy} --archive-mode=off --spool-path={copy}.spool
-    trap "{bin}/pg_ctl -D {copy} stop -m immediate; tail {copy}.log; rm -r {copy}*" EXIT
+    pgbackrest --stanza={stanza} restore --set={label} --pg1-path={copy} --spool-path={copy}.spool \
+        --archive-mode=off "--recovery-option=restore_command=/usr/local/sbin/pg-ha-pgbackrest need %f %p"
+    trap "{bin}/pg_ctl -D {copy} stop -m immediate || :; tail {copy}.log; rm -r {copy}*" EXIT
     {bin}/pg_ctl -D {copy} -l {copy}.log -t 300 -o "-p 5544 -c listen_addresses= -c shared_buffers=128MB" start
     while [ "$(psql -XAtq -p 5544 -c "SELECT pg_is_in_recovery()")" = t ]; do sleep 1; done
     echo rows=$(psql -XAtq -p 5544 -d app -c "{count}")' 2>&1 || :"""

@@ -191,6 +191,8 @@ done
 # If certificates are signed externally, there is no ca.pem, and hosts trust requests/ca.crt.
 elsewhere=
 awaited=
+# Names your own CA if this run has just added it, so that no host can be using it.
+added=
 underway=$(find secrets -maxdepth 1 -name '*.key')
 if [ -n "$old" ] && [ -e "$old/requests/ca.crt" ] && [ ! -e requests ]; then
 	mkdir requests
@@ -273,6 +275,7 @@ authority() {
 		! exists "secrets/$1.crt" "${old:-.}/secrets/$1.crt" ||
 			die "secrets/$1.pem, this cluster's CA key, is missing: restore it"
 		new_authority "secrets/$1.pem" "main $1"
+		[ -z "$yours" ] || [ "$1" != ca ] || added=ca
 	elif [ "$verb" = --new-ca ] ||
 		{ [ "$verb" = --ca ] && [ "$1" = ca ] && ! cat "$yours/ca.key" "$yours/ca.crt" | cmp -s - secrets/ca.pem; }; then
 		[ -e "secrets/$1.next.pem" ] || new_authority "secrets/$1.next.pem" "main $1"
@@ -425,7 +428,8 @@ certificate() {
 	rm "$file.request" "$file.extensions"
 	fits "$file.new" "$3" "$4" || {
 		rm "$file.new"
-		die "hosts would reject certificates signed by secrets/$3.pem. To use another CA, remove secrets/$3.* first. $refused"
+		[ "$added" != "$3" ] || die "hosts would reject certificates signed by secrets/$3.pem. To use another CA, remove secrets/$3.* first. $refused"
+		die "the new certificate for $1 failed its check with $(openssl version). Keep secrets/$3.pem, because a running cluster needs it. The check said: $refused"
 	}
 	mv "$file.new" "$file"
 	echo "made $file"

@@ -195,13 +195,28 @@ class UnderstoodLinesTests {
 				"""))).contains("vip-check-reads-json");
 	}
 
-	@Test
-	void aCheckThatAsksTheOtherMembersOnAWrongPortIsQuoted() {
+	@ParameterizedTest
+	@CsvSource({ "criticality, business", "criticality, internal", "failover-errors, not-tolerated",
+			"platform, debian-12", "hosts, two-and-witness" })
+	void aGeneratedCheckIsOnlyUnderstoodWithItsOwnArgument(String question, String answer) {
+		Map<String, String> files = generated(Map.of("derive", "all", question, answer));
+		assertThat(Reviews.failover(files).reply()).isEqualTo(Reply.YES);
+		files.replaceAll((path, text) -> text.replaceAll("check[.]sh[a-z ]*\"", "check.sh typo\""));
+		assertThat(Reviews.failover(files).reply()).isNotEqualTo(Reply.YES);
+	}
+
+	private static Map<String, String> generated(Map<String, String> answers) {
 		Map<String, String> files = new TreeMap<>();
-		Components.forHosts(Reviews.ADVISOR.consult(Map.of("derive", "all"), Map.of()).plan())
+		Components.forHosts(Reviews.ADVISOR.consult(answers, Map.of()).plan())
 			.stream()
 			.filter((file) -> file.path().matches(".*/(config.yml|haproxy.cfg|default/etcd|keepalived/.*)"))
 			.forEach((file) -> files.put(file.path(), file.text()));
+		return files;
+	}
+
+	@Test
+	void aCheckThatAsksTheOtherMembersOnAWrongPortIsQuoted() {
+		Map<String, String> files = generated(Map.of("derive", "all"));
 		assertThat(Reviews.failover(files).reply()).isEqualTo(Reply.YES);
 		files.replaceAll((path, text) -> text.replace(":8008/liveness", ":8009/liveness"));
 		Answer answer = Reviews.failover(files);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.CheckScript;
 import dev.pghaadvisor.review.config.VrrpInstance;
@@ -41,12 +42,9 @@ public final class ScriptSyntax {
 		CheckScript script = tracked.script();
 		String text = script.text();
 		String rest = reduced(text);
-		// A case without a matching branch always succeeds.
-		String argument = String.join(" ", tracked.command().words())
-			.replaceFirst(".*[.]sh (\\S+).*|.* (\\S+)", "$1$2");
 		boolean understood = (rest.equals("@OK;")
 				|| (script.tests() == CheckScript.Tests.PROXY && rest.matches("@(BODY|HEAD);")))
-				&& (!text.matches("(?s)(.*\n)?case [^\n]*[$][{]?1.*") || text.contains("\n" + argument + ")"));
+				&& hasBranch(text, String.join(" ", tracked.command().words()));
 		if (understood) {
 			return Optional.empty();
 		}
@@ -59,6 +57,19 @@ public final class ScriptSyntax {
 			.orElse(script.line());
 		return Optional.of(line.shown().matches("[\\w/ ]{0,20}[=\\[ \"$(/]*[a-z/]*(curl|wget|psql) …|script .*")
 				? Flaw.unknown(line) : GRAMMAR.quoted(Flaw.unknown(line)));
+	}
+
+	/** A case without a matching branch runs no check. */
+	private static boolean hasBranch(String script, String command) {
+		if (script.contains("\ncase $* in")) {
+			String arguments = command.replaceFirst(".*[.]sh ?", "");
+			return script.lines()
+				.filter((line) -> line.contains(") "))
+				.flatMap((line) -> Stream.of(line.substring(0, line.indexOf(") ")).split(" [|] ")))
+				.anyMatch((pattern) -> pattern.replace("\"", "").equals(arguments));
+		}
+		String argument = command.replaceFirst(".*[.]sh (\\S+).*|.* (\\S+)", "$1$2");
+		return !script.matches("(?s)(.*\n)?case [^\n]*[$][{]?1.*") || script.contains("\n" + argument + ")");
 	}
 
 	private static String reduced(String script) {

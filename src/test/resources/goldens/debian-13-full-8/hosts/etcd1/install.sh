@@ -103,6 +103,7 @@ folder /var/lib/pg-ha/pending root root 755
 folder /etc/needrestart/conf.d root root 755
 folder /etc/systemd/system/nftables.service.d root root 755
 folder /etc/pg-ha/tls root root 755
+folder /var/lib/etcd etcd etcd 700
 folder /var/lib/etcd/main etcd etcd 700
 folder /etc/systemd/system/etcd.service.d root root 755
 folder /etc/systemd/journald.conf.d root root 755

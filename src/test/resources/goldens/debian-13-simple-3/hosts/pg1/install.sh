@@ -114,6 +114,7 @@ folder /var/lib/pg-ha/pending root root 755
 folder /etc/needrestart/conf.d root root 755
 folder /etc/systemd/system/nftables.service.d root root 755
 folder /etc/pg-ha/tls root root 755
+folder /var/lib/etcd etcd etcd 700
 folder /var/lib/etcd/main etcd etcd 700
 folder /etc/systemd/system/etcd.service.d root root 755
 folder /etc/patroni root root 755
@@ -125,11 +126,13 @@ folder /usr/local/lib/pg-ha/pg_ha root root 755
 place /etc/pg-ha/host.toml root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/__init__.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/cluster.py root root 644 '' ''
-place /usr/local/lib/pg-ha/pg_ha/config.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/commits.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/system.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/config.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/patroni.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/sites.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/strict.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/session.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/logins.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/scram.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/divergence.py root root 644 '' ''

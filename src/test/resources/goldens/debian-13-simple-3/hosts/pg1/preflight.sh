@@ -62,11 +62,13 @@ if [ ! -d "$claim" ]; then
 		/etc/pg-ha/host.toml \
 		/usr/local/lib/pg-ha/pg_ha/__init__.py \
 		/usr/local/lib/pg-ha/pg_ha/cluster.py \
-		/usr/local/lib/pg-ha/pg_ha/config.py \
+		/usr/local/lib/pg-ha/pg_ha/commits.py \
 		/usr/local/lib/pg-ha/pg_ha/system.py \
+		/usr/local/lib/pg-ha/pg_ha/config.py \
 		/usr/local/lib/pg-ha/pg_ha/patroni.py \
 		/usr/local/lib/pg-ha/pg_ha/sites.py \
 		/usr/local/lib/pg-ha/pg_ha/strict.py \
+		/usr/local/lib/pg-ha/pg_ha/session.py \
 		/usr/local/lib/pg-ha/pg_ha/logins.py \
 		/usr/local/lib/pg-ha/pg_ha/scram.py \
 		/usr/local/lib/pg-ha/pg_ha/divergence.py \

@@ -16,6 +16,8 @@ leads() {
     /usr/bin/curl --noproxy '*' -k -fsS -o /dev/null -m 2.8 https://192.0.2.11:8008/primary
 }
 
-case $1 in
-leads) twice leads ;;
+# While you install these files, Keepalived still makes the calls of its earlier keepalived.conf.
+case $* in
+leads | answers | "leads pools" | pools) twice leads ;;
+*) echo "Unknown check. Use the command in keepalived.conf." >&2; exit 2 ;;
 esac

@@ -3,5 +3,8 @@ answers:
   criticality: internal
   rto: 30s
   rpo: zero
+  # These give etcd its own disk, which the lab mounts.
+  storage: san
+  hosts: three
 inventory:
   walDiskGb: 4

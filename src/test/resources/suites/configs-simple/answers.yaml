@@ -5,5 +5,8 @@ answers:
   rpo: seconds
   replication: quorum
   watchdog: softdog
+  # These give etcd its own disk, which the lab mounts.
+  storage: san
+  hosts: three
 inventory:
   walDiskGb: 4

@@ -29,6 +29,7 @@ import dev.pghaadvisor.lab.machine.SeaweedServer;
 import dev.pghaadvisor.lab.machine.Servers;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.PlanChoices;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
@@ -91,7 +92,7 @@ final class ScriptedCluster implements AutoCloseable {
 		int walDiskGb = Integer.parseInt(request.inventory().getOrDefault("walDiskGb", LARGEST_DISK_GB).toString());
 		System.out.println("Booting " + this.addresses.keySet() + " with " + this.platform.title());
 		this.servers = Servers.boot(this.platform, this.addresses, plan.inventory().networkInterface().value(),
-				Math.min(LARGEST_DISK_GB, 4 * walDiskGb), "/var/lib/etcd", "/var/lib/pgbackrest");
+				Math.min(LARGEST_DISK_GB, 4 * walDiskGb), recommendedDisks(plan));
 		this.servers.enclosure()
 			.script("mkdir \"$2\"; cd \"$1\"; cp -r suites lab stored \"$2\"; chmod -R a+rX \"$2\"",
 					Suite.FOLDER.toAbsolutePath().getParent().toString(), this.servers.place("resources"));
@@ -108,6 +109,11 @@ final class ScriptedCluster implements AutoCloseable {
 			.as("unzip -q answers.zip -d first && ln -s first new && cp resources/lab/writer.py . && : >request")
 			.run()
 			.orThrow();
+	}
+
+	private static String[] recommendedDisks(ClusterPlan plan) {
+		return plan.advice().settings().value(PlanChoices.OWN_ETCD_DISK)
+				? new String[] { "/var/lib/pgbackrest", "/var/lib/etcd" } : new String[] { "/var/lib/pgbackrest" };
 	}
 
 	private static ClusterRequest requestIn(String zip) throws IOException {

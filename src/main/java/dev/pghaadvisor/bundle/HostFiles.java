@@ -277,6 +277,19 @@ public record HostFiles(HostView view, List<Component> components, List<String> 
 			return shipped(path, "0755", Templates.render("bundle/launcher", Map.of("module", module)));
 		}
 
+		/**
+		 * Adds a command that a service keeps running. Python only reads the modules at
+		 * its start, so their checksum makes a new release restart the service.
+		 */
+		public Builder daemon(String path, String module, String unit) {
+			List<String> needed = Programs.neededBy(module);
+			this.modules.addAll(needed);
+			String checksum = Integer.toHexString(needed.stream().map(Programs::source).toList().hashCode());
+			return shipped(path, "0755",
+					Templates.render("bundle/daemon", Map.of("module", module, "checksum", checksum)))
+				.thenRestart(unit);
+		}
+
 		/** Adds a module beside the package, for scripts that users wrote. */
 		public Builder module(String name) {
 			return shipped(Programs.LIBRARY + "/" + name + ".py", "0644", Programs.standalone(name));

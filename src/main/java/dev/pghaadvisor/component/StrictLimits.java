@@ -30,7 +30,7 @@ final class StrictLimits implements Component {
 	@Override
 	public void install(HostView host, HostFiles.Builder files) {
 		if (host.is(Role.POSTGRESQL)) {
-			files.program("/usr/local/sbin/pg-ha-strict", "strict")
+			files.daemon("/usr/local/sbin/pg-ha-strict", "strict", "pg-ha-strict.service")
 				.unit("/etc/systemd/system/pg-ha-strict.service", "service")
 				.service("pg-ha-strict.service");
 		}

@@ -157,8 +157,8 @@ class Writer(threading.Thread):
         return time.monotonic() - self.confirmed[-1][2] if self.confirmed else 0
 
     def longest_gap(self, since):
-        ends = [since, *(end for _, _, end in self.confirmed[:] if end > since), time.monotonic()]
-        return max(later - earlier for earlier, later in itertools.pairwise(ends))
+        ends = [*(end for _, _, end in self.confirmed[:]), time.monotonic()]
+        return max(later - earlier for earlier, later in itertools.pairwise(ends) if later > since)
 
     def query(self, statement):
         with contextlib.closing(psycopg2.connect(self.OPTIONS)) as session, session, session.cursor() as cursor:

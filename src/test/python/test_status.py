@@ -95,6 +95,14 @@ class StatusTests(StatusTest):
         self.server["invalid_slots"] += ["pg3"]
         self.expect("pg3's slot on pg1 was invalidated")
 
+    def test_only_a_replica_that_rejects_a_working_leaders_wal_is_rebuilt(self):
+        del self.followers[1]
+        self.assertNotIn("reinit", str(report(self.topology, self.seen, [])))
+        self.seen["pg3"]["rejects_wal"] = True
+        self.assertIn("On pg1, run: hactl reinit main pg3", str(report(self.topology, self.seen, [])))
+        self.server["writable"] = False
+        self.assertNotIn("reinit", str(report(self.topology, self.seen, [])))
+
     def test_clients_must_reach_the_next_leader(self) -> None:
         self.seen["pg2"]["stopped"] = ["keepalived.service"]
         self.expect("keepalived", "NOT.*reach pg2")

@@ -8,7 +8,7 @@
 
 After failovers, a file can also fail with `already exists in the repo1 archive with a different checksum`. If the next line says `left over from an earlier timeline`, archiving goes on, and nothing is lost.
 
-If the same file keeps failing, another server has archived different WAL under its name, such as a restored copy. Stop that server's archiving, and never overwrite the repository's file. On the leader, copy the file from `pg_wal` to a safe place, and rename its `.ready` file in `pg_wal/archive_status` to `.done`. Earlier backups can't be restored past that file, so then run `pg-ha-backup full` on ${where}.
+If the same file keeps failing, another server has archived different WAL under its name, such as a restored copy, or a short-lived leader with the same timeline number. Make sure that it no longer archives, and never overwrite the repository's file. On the leader, copy the file from `pg_wal` to a safe place, and rename its `.ready` file in `pg_wal/archive_status` to `.done`. Earlier backups can't be restored past that file, so then run `pg-ha-backup full` on ${where}.
 
 ### The repository is down
 

@@ -8,6 +8,7 @@ status_host.py TOPOLOGY    TOPOLOGY is base64 of topology.json, with this host's
 import base64
 import json
 import os
+import re
 import shlex
 import shutil
 import ssl
@@ -15,6 +16,7 @@ import subprocess
 import sys
 import time
 import tomllib
+from collections import Counter
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
@@ -170,6 +172,16 @@ def keepalived(name: str) -> str:
         return f"Keepalived on {name} has earlier files, with which it can be stuck unnoticed. Run site.yml."
 
 
+def rejects_wal() -> bool:
+    """Returns whether PostgreSQL keeps refusing one record from the leader or the archive.
+
+    At the end of its own WAL, it only logs that once (PostgreSQL, xlogrecovery.c, emode_for_corrupt_record).
+    """
+    log = run("journalctl", "--unit=patroni", "--since=-30s", "--lines=2000", "--output=cat")
+    positions = Counter(re.findall(r"LOG: +(?:invalid|incorrect|record with) .*\bat ([0-9A-F]+/[0-9A-F]+)", log))
+    return max(positions.values(), default=0) >= 5
+
+
 def client(topology: Json) -> str:
     """Connects as the applications do. Returns why they couldn't write, or nothing if they could."""
     endpoint = topology["endpoints"]["write"]
@@ -231,6 +243,7 @@ def probes(topology: Json) -> dict[str, Callable[[], object]]:
         found["keys"] = lambda: json.loads(run("sh", "-c", WITH_ETCD_LOGIN, "/usr/bin/python3", "-c", KEYS, seconds=15))
         found["differences"] = lambda: run("/usr/local/sbin/pg-ha-cluster", "differences", seconds=15).splitlines()
         found["weak_commits"] = lambda: run("/usr/local/sbin/pg-ha-cluster", "weak-commits", seconds=15).strip()
+        found["rejects_wal"] = rejects_wal
         found["watchdog"] = watchdog
         found["system"] = lambda: system_identifier(data)
         found["postgresql"] = lambda: json.loads(run(*AS_POSTGRES, "psql", "-XAtqwc", POSTGRESQL))

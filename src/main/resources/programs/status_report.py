@@ -194,6 +194,12 @@ class Status:
                 continue
             elif not self.works and self.candidates[name].position:
                 yield Row("Replica", f"{name} runs, and waits for a leader")
+            elif self.works and not self.standby and self.facts("rejects_wal").get(name):
+                # If two leaders in a row chose one timeline number, Patroni sees no reason for a rewind.
+                rebuild = f"hactl reinit {self.topology['cluster']} {name} --force"
+                yield Row("Replica", f"{name} keeps rejecting the leader's WAL, which doesn't continue its own", True)
+                yield Row("What helps", f"Rebuild it, which deletes any commits that only {name} has.")
+                yield Row("", f"On {self.leader}, run: {rebuild}")
             else:
                 # A replica calls itself streaming until its own timeout ends.
                 state = member.get("state", "unknown").replace("streaming", "no connection to the leader")

@@ -158,7 +158,10 @@ def pause(cluster, dice):
     # A command that timed out can still have taken effect.
     done = cluster.anywhere("hactl pause", 10)
     resume = "hactl resume 2>&1 | grep -Eq 'Success|not paused'"
-    return "hactl pause" + ("" if done else ", which failed"), lambda: cluster.anywhere(resume, 10)
+    if done:
+        return "hactl pause", lambda: cluster.anywhere(resume, 10)
+    # A frozen leader still answers the request after its thaw.
+    return "hactl pause, which failed", lambda: not cluster.down and cluster.anywhere(f"sleep 5; {resume}", 15)
 
 
 def setting(cluster, flag, name, value):

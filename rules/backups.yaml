@@ -11,7 +11,7 @@ questions:
       - { id: none, label: No backups, meaning: "You can afford to lose the data, or you'll add backups later." }
       - { id: own, label: We already have backups, meaning: "You connect your own backup tool to the cluster." }
       - { id: host, label: Backup host, meaning: "An extra host stores encrypted backups, for 14 days by default." }
-      - { id: witness, label: On the witness, meaning: "If a host runs only etcd, it also stores the backups." }
+      - { id: witness, label: On the witness, meaning: "If you have a host that only votes, it also stores the backups." }
       - { id: s3, label: S3 storage, meaning: "Backups go to AWS S3 or a compatible service." }
     default: none
     not-sure: { option: host, because: "Almost every database needs backups, and a backup host works everywhere." }

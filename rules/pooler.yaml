@@ -9,7 +9,7 @@ questions:
     text: Should the files include PgBouncer?
     why: PgBouncer runs on the database hosts and lets thousands of clients share a few PostgreSQL connections.
     options:
-      - { id: none, label: "No", meaning: "Each client has its own PostgreSQL connection." }
+      - { id: none, label: "No", meaning: "Without this connection pooler, each client has its own PostgreSQL connection." }
       - { id: transaction, label: Transaction mode, meaning: "Up to 5000 clients borrow a connection for each transaction, which can lose writes from PHP's PDO." }
       - { id: session, label: Session mode, meaning: "A client keeps its connection until it disconnects, so every SQL feature and PHP's PDO work." }
     default: none

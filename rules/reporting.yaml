@@ -6,10 +6,10 @@ questions:
     kind: circumstance
     later: reload
     text: Do long reports need their own replica?
-    why: A replica can pause replay for a report, but then it's too far behind to take over.
+    why: A replica can pause its updates for a report, but then it's too far behind to take over.
     options:
       - { id: none, label: "No", meaning: "Every replica can become the leader." }
-      - { id: replica, label: "Yes", meaning: "The last database host runs reports lasting up to 4 hours and is never promoted." }
+      - { id: replica, label: "Yes", meaning: "The last database host runs reports lasting up to 4 hours, and never becomes the leader." }
     default: none
     not-sure: { option: none, because: "You can add a reporting replica to a running cluster later." }
 settings:

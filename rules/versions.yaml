@@ -24,7 +24,7 @@ questions:
     text: Where should the PostgreSQL packages come from?
     why: PGDG has every supported PostgreSQL version and the latest Patroni.
     options:
-      - { id: distribution, label: Distribution if possible, meaning: "PGDG is only used if your distribution lacks suitable packages." }
+      - { id: distribution, label: Distribution if possible, meaning: "We only use the PostgreSQL project's repository (PGDG) if your distribution lacks suitable packages." }
       - { id: pgdg, label: PGDG, meaning: "The playbook adds apt.postgresql.org and its signing key." }
       - { id: mirror, label: Your PGDG mirror, meaning: "Your hosts already use a mirror and need no internet access." }
     default: distribution

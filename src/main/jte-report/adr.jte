@@ -17,7 +17,7 @@
 
 ## Decision
 
-- ${text(view.headline())}. ${text(view.summary())}
+- ${text(view.title().english())}${view.opening() == null ? "" : " (" + text(view.opening().machines()) + ")"}. ${text(view.summary())}
 @for(var reason : record.decision())
 - ${text(reason)}
 @endfor

@@ -2,7 +2,7 @@
 @import static dev.pghaadvisor.report.Markdown.*
 @param ReportView view
 !{var brief = view.brief();}
-# Details: ${text(view.headline())}
+# Details: ${text(view.title().english())}
 
 [report.md](report.md) has the decision. ${text(view.summary())}
 @if(!brief.otherNumbers().isEmpty())

@@ -5,7 +5,7 @@
 !{var opening = view.opening();}
 # High availability for PostgreSQL${view.name().isEmpty() ? "" : ": " + text(view.name())}
 
-## ${text(opening == null ? view.headline() : opening.title().english())}
+## ${text(view.title().english())}
 
 @if(opening == null)
 ${text(view.summary())}

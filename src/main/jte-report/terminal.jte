@@ -2,10 +2,12 @@
 @param InYaml yaml
 !{var view = yaml.view();}
 !{var brief = view.brief();}
-${view.headline()}
+${view.title().english()}
 
 @if(view.opening() != null)
-${view.opening().title().english()}. ${(view.opening() + " " + view.advised()).strip()}
+${view.opening().machines()}
+
+${(view.opening() + " " + view.advised()).strip()}
 
 @if(view.opening().existing() != null)
 ${view.opening().existing().english()}

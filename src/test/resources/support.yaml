@@ -1,9 +1,9 @@
 # The rows of docs/limits.md, with the steps that test each operation. A step is SUITE/SCRIPT.
 Install the simple design: [ci-simple/00-set-up, replace-host/00-set-up, simple-deployment/Install with Ansible and write through the entry point, zabbix/00-set-up]
 Install the full design: [ci-full/00-set-up, operations/00-set-up, switchover/00-set-up, life/00-set-up]
-Install the simple design from the small zip: [configs-simple/00-set-up]
-Install the full design from the small zip: [configs-full/00-set-up]
-Change a cluster from the small zip: [configs-simple/02-changes, configs-full/02-changes]
+Install the simple design from the script zip: [configs-simple/00-set-up]
+Install the full design from the script zip: [configs-full/00-set-up]
+Change a cluster from the script zip: [configs-simple/02-changes, configs-full/02-changes]
 Fail over: [ci-simple/01-power-loss, default-cluster/01-bulk-write, ci-full/03-power-loss, growing/04-fail-over, life/03-power-loss, zabbix/02-power-loss, mediawiki/02-power-loss, witness-backups/02-power-loss]
 Recover from random failures: [sequence-default/01-sequence, sequence-lab/01-sequence, sequence-witness/01-sequence]
 Switch over: [ci-full/02-switch-over, switchover/02-mistakes, operations/03-switchovers, life/02-switch-over, zabbix/01-switch-over, mediawiki/01-switch-over]

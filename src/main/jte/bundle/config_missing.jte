@@ -1,10 +1,10 @@
 @import dev.pghaadvisor.plan.shape.Platform
 @param dev.pghaadvisor.bundle.Cluster cluster
-## What the full bundle adds
+## What the Ansible zip adds
 
 The timeouts, health checks, TLS and replication are the same${cluster.addOns().pooled() ? ", except for the pooler's checks" : ""}. The report's verdicts and forecasts are for these files alone.
 
-| the full bundle adds | without it |
+| the Ansible zip adds | without it |
 |---|---|
 | playbooks that check, change, update${cluster.addOns().backedUp() ? ", restore" : ""} and upgrade the cluster | You do that by hand, and nothing checks the packages' versions. |
 @if(!cluster.single() && cluster.etcdOnDatabaseHosts() && cluster.platform().etcdApi() == Platform.EtcdApi.V3)

@@ -12,7 +12,7 @@
 @if(el)
 **Never installed on RHEL.** `install.sh` has only run on Debian hosts with firewalld, RHEL's paths, and stand-ins for dnf and SELinux's tools. Try it on test hosts first. There are no exporters.
 @else
-**Config files only.** Install them with `install.sh`, or with your own automation. `report.html` explains the design.${platform.pgdg() ? " The script was only tested with Debian's own packages, so try it on test hosts first." : ""}
+**This is the script zip.** Install its config files with `install.sh`, or with your own automation. `report.html` explains the design.${platform.pgdg() ? " The script was only tested with Debian's own packages, so try it on test hosts first." : ""}
 @endif
 ${"\n"}PG HA Advisor ${dev.pghaadvisor.text.Release.NAME} generated these files. Once they are installed, [test a failure](#break-it-and-watch).
 

@@ -1,97 +1,179 @@
 // This optional script owns the draft: everything that the user has entered in this tab.
-// A page that the user goes to brings the newest draft with it. A page that the user
-// returns to can be older, so the script posts the draft to get that page again.
+//
+// Each history entry knows its draft, and how many offers the user had taken by then. A link
+// or form passes both to the next page in the URL's fragment, which never reaches the server.
+// A page that gets neither starts a draft of its own. If a page is older than its draft, the
+// script posts the draft to get that page again.
 (() => {
+  const HANDOVER = /^#draft=(\w+),(\d+),(link|form|offer|resume),(.*)$/;
+  // The server fits these fields to the answers, so undoing an offer leaves them alone.
+  const OF_ROWS = /^(hosts|standby)(\[|Suggested)|^hostRows$/;
+
   // Only the pages that show a draft have this form.
   const page = document.querySelector('#draft');
-  const stored = (key) => {
+  const report = document.querySelector('form[data-stored]');
+
+  const read = (key) => {
     try {
-      return sessionStorage.getItem(`draft-${key}`);
+      return JSON.parse(sessionStorage.getItem(`draft-${key}`));
     } catch {
       return null;
     }
   };
-  const store = (key, value) => {
+  const write = (key, value) => {
     try {
-      sessionStorage.setItem(`draft-${key}`, value);
+      sessionStorage.setItem(`draft-${key}`, JSON.stringify(value));
     } catch {
       // Without storage, the pages' own buttons still carry the draft.
     }
   };
-
-  // How the user left the previous page: 'onward' with input of its own, 'resume' without
-  // any, or '' for a fresh start.
-  const takeWay = () => {
-    const way = stored('way');
-    if (way) {
-      store('way', '');
-    }
-    return way;
+  // In Firefox, a page from the back/forward cache still sees its old sessionStorage. A message
+  // evicts the cached pages that listen for it, so Back loads them again.
+  const changes = new BroadcastChannel('draft');
+  changes.onmessage = () => {};
+  const save = (id, draft) => {
+    write(id, draft);
+    changes.postMessage('changed');
   };
-  const way = takeWay();
-  const returned = way !== 'restored' && ['reload', 'back_forward'].includes(performance.getEntriesByType('navigation')[0]?.type);
-  const belongs = page || way || returned;
+  const fieldsOf = (form) => {
+    const fields = new URLSearchParams(new FormData(form));
+    fields.delete('_csrf');
+    return fields.toString();
+  };
+  const newDraft = (fields) => ({ fields, offers: [], taken: 0 });
+  const newEntry = (fields) => {
+    const id = Math.random().toString(36).slice(2);
+    save(id, newDraft(fields));
+    return { id, taken: 0 };
+  };
 
-  addEventListener('click', ({ target, ctrlKey, metaKey, shiftKey }) => {
-    const link = target.closest('a[href]:not([href^="#"])');
-    if (link && belongs && !(ctrlKey || metaKey || shiftKey)) {
-      store('way', link.closest('nav, footer, .step') ? 'resume' : (page ? 'onward' : ''));
+  // An offer is the list of the fields that it changed.
+  const offerBetween = (before, after) => [...new Set([...before.keys(), ...after.keys()])]
+    .filter((name) => !OF_ROWS.test(name))
+    .map((name) => ({ name, before: before.get(name), after: after.get(name) }))
+    .filter((change) => change.before !== change.after);
+
+  // Undoes or repeats offers, until the draft has those of a history entry.
+  const withOffers = (draft, taken) => {
+    if (taken === draft.taken) {
+      return draft;
     }
-  });
-  addEventListener('pageshow', ({ persisted }) => persisted && takeWay());
-  if (!page) {
-    // With hosts, the file viewer has buttons instead of links.
-    addEventListener('submit', ({ target }) => belongs && target.matches('[action="/advice/files"]') && store('way', 'resume'));
-    return;
-  }
+    const fields = new URLSearchParams(draft.fields);
+    const set = (name, value) => (value === null ? fields.delete(name) : fields.set(name, value));
+    // Step three's form pins a new cluster's entry point, which must follow the answers again.
+    if (!fields.has('size')) {
+      fields.delete('entry');
+    }
+    draft.offers.slice(taken, draft.taken).flat().reverse().forEach(({ name, before }) => set(name, before));
+    draft.offers.slice(draft.taken, taken).flat().forEach(({ name, after }) => set(name, after));
+    return { ...draft, fields: fields.toString(), taken };
+  };
 
-  // Each fresh start has its own draft, so Back still finds the one before it.
-  const id = (returned && history.state?.draft) || ((returned || way) && stored('current')) || Math.random().toString(36).slice(2);
-  const isOld = () => ![null, page.dataset.fields].includes(stored(id));
-  store('current', id);
+  const handover = ({ id, taken }, way, address) => {
+    const url = new URL(address, location.href);
+    url.hash = `draft=${id},${taken},${way},${anchorOf(url).slice(1)}`;
+    return url.href;
+  };
+  const anchorOf = ({ hash }) => hash.replace(HANDOVER, (...parts) => parts[4] && `#${parts[4]}`);
 
-  if ((returned || way === 'resume') && isOld()) {
-    for (const [name, value] of new URLSearchParams(stored(id))) {
+  const [, id, taken, way] = location.hash.match(HANDOVER) ?? [];
+  const entry = (id && { id, taken: Number(taken) }) || history.state?.entry || (page && newEntry(page.dataset.fields));
+  const current = () => withOffers(read(entry.id) ?? newDraft(page.dataset.fields), entry.taken);
+
+  const isOld = () => {
+    const [newest, shown] = [current().fields, page.dataset.fields].map((fields) => [...new URLSearchParams(fields)].sort());
+    return JSON.stringify(newest) !== JSON.stringify(shown);
+  };
+
+  const resume = () => {
+    for (const [name, value] of new URLSearchParams(current().fields)) {
       page.append(Object.assign(document.createElement('input'), { type: 'hidden', name, value }));
     }
     document.body.inert = true;
-    store('way', 'restored');
-    page.action += location.hash;
+    page.action = handover(entry, 'resume', page.action + anchorOf(location));
     // While a page loads, a submission replaces its history entry, so Forward still works.
     page.submit();
-    return;
-  }
+  };
 
-  store(id, page.dataset.fields);
-  // The address also turns a posted page into one that reloads without a warning.
-  const mark = (address) => history.replaceState({ draft: id }, '', address && address + location.hash);
-  mark(page.dataset.address);
-  addEventListener('hashchange', () => mark());
-  addEventListener('htmx:replacedInHistory', ({ detail }) => mark(detail.path));
+  // Moves the handover from the URL into the history entry.
+  const mark = (address = location.pathname + location.search) => {
+    const anchor = anchorOf(location);
+    if (anchor && anchor !== location.hash) {
+      location.replace(anchor);
+    }
+    history.replaceState({ entry }, '', address + anchor);
+  };
 
-  // The browser would otherwise fill in what this history entry once had.
-  document.querySelectorAll('form').forEach((form) => { form.autocomplete = 'off'; });
-  for (const type of ['input', 'change', 'updated']) {
-    addEventListener(type, ({ target }) => {
-      const fields = new URLSearchParams(new FormData(target.closest('form') ?? undefined));
-      fields.delete('_csrf');
-      if (fields.size > 0) {
-        store(id, fields);
+  const adoptPage = () => {
+    const draft = current();
+    if (way === 'offer') {
+      draft.offers = [...draft.offers.slice(0, entry.taken), offerBetween(new URLSearchParams(draft.fields), new URLSearchParams(page.dataset.fields))];
+      entry.taken = draft.offers.length;
+    }
+    save(entry.id, { ...draft, fields: page.dataset.fields, taken: entry.taken });
+  };
+
+  const keepInput = ({ target }) => {
+    const form = target.closest('form');
+    if (form) {
+      // Once the user has set a field, Back no longer resets it.
+      const offers = current().offers.map((offer) => offer.filter(({ name }) => name !== target.name));
+      save(entry.id, { fields: fieldsOf(form), offers, taken: entry.taken });
+    }
+  };
+
+  const watchPage = () => {
+    // The browser would otherwise fill in what this history entry once had.
+    document.querySelectorAll('form').forEach((form) => { form.autocomplete = 'off'; });
+    ['input', 'change', 'updated'].forEach((type) => addEventListener(type, keepInput));
+    addEventListener('htmx:replacedInHistory', ({ detail }) => mark(detail.path));
+    addEventListener('pageshow', ({ persisted }) => {
+      if (persisted && isOld()) {
+        document.body.inert = true;
+        location.reload();
       }
     });
-  }
-  addEventListener('submit', () => store('way', 'onward'));
-
-  const place = `${id}-${page.action}`;
-  addEventListener('pagehide', () => store(place, scrollY));
-  if (way === 'restored' && !location.hash) {
-    scrollTo(0, Number(stored(place)));
-  }
-  addEventListener('pageshow', ({ persisted }) => {
-    store('current', id);
-    if (persisted && isOld()) {
-      document.body.inert = true;
-      location.reload();
+    const place = `${entry.id}-${page.action}`;
+    addEventListener('pagehide', () => write(place, scrollY));
+    if (way === 'resume' && !anchorOf(location)) {
+      scrollTo(0, Number(read(place)));
     }
-  });
+  };
+
+  const handOn = () => {
+    // A stored report never changes, so each way out of it starts a draft.
+    const next = () => (report ? newEntry(fieldsOf(report)) : entry);
+    addEventListener('click', (event) => {
+      const link = event.target.closest(':is(nav, footer, .step, .report) a[href^="/"]');
+      if (link && !(event.ctrlKey || event.metaKey || event.shiftKey || event.altKey)) {
+        event.preventDefault();
+        location.assign(handover(next(), 'link', link.href));
+      }
+    });
+    addEventListener('submit', ({ target, submitter }) => {
+      if (submitter && (page || target.matches('[data-stored], [action="/advice/files"]'))) {
+        const action = submitter.getAttribute('formaction') ?? target.getAttribute('action');
+        // The file viewer has no inputs, so its form can be older than the draft.
+        const plain = page || report ? 'form' : 'link';
+        submitter.formAction = handover(next(), submitter.matches('[data-offer]') ? 'offer' : plain, action);
+      }
+    });
+  };
+
+  if (!entry && !report) {
+    return;
+  }
+  const bringsInput = way && way !== 'link';
+  if (page && !bringsInput && isOld()) {
+    resume();
+    return;
+  }
+  if (page) {
+    adoptPage();
+    watchPage();
+  }
+  // The address also turns a posted page into one that reloads without a warning.
+  mark(page?.dataset.address);
+  addEventListener('hashchange', () => mark());
+  handOn();
 })();

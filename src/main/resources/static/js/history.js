@@ -24,7 +24,9 @@
   const others = read().filter((report) => report.path !== location.pathname);
   const shown = document.querySelector('[data-report]');
   if (shown) {
-    write([{ path: location.pathname, title: document.title.replace(/ · [^·]*$/, '') }, ...others]);
+    const title = [shown.dataset.purpose, document.title.replace(/ · [^·]*$/, '')].filter(Boolean).join(' · ');
+    const setup = [...document.querySelectorAll('.setup > *')].map((part) => part.textContent).join(', ');
+    write([{ path: location.pathname, title, setup, created: document.querySelector('time').dateTime }, ...others]);
     document.querySelector('form.end')?.addEventListener('submit', () => write(others));
   } else if (document.querySelector('[data-gone]')) {
     write(others);
@@ -37,7 +39,10 @@
       link.href = report.path;
       link.textContent = report.title;
       const line = document.createElement('li');
-      line.append(link);
+      // Entries of earlier releases only have a title.
+      const created = report.created && new Date(report.created).toLocaleString(document.documentElement.lang, { dateStyle: 'medium', timeStyle: 'medium' });
+      const about = Object.assign(document.createElement('small'), { className: 'from', textContent: [created, report.setup].filter(Boolean).join(' · ') });
+      line.append(link, about);
       seen.querySelector('ul').append(line);
     }
     seen.querySelector('button').addEventListener('click', () => {

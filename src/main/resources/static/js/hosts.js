@@ -62,7 +62,7 @@
 
   form.addEventListener('input', ({ target, inputType }) => {
     const pasted = inputType === 'insertFromPaste' && ['hostList', 'standbyHosts'].includes(target.id);
-    (pasted || target.matches('select') ? refresh : draw)();
+    (pasted || target.matches('select, .roles input') ? refresh : draw)();
   });
   // Typed lines fill the rows before the user edits those, because they would replace the edits later.
   form.addEventListener('focusin', ({ target, relatedTarget }) => {
@@ -96,12 +96,5 @@
       offline = true;
       form.requestSubmit(button);
     });
-  });
-  form.addEventListener('keydown', ({ key, target }) => {
-    const sharing = target.closest('#sharing');
-    if (key === 'Escape' && sharing) {
-      sharing.open = false;
-      sharing.firstElementChild.focus();
-    }
   });
 })();

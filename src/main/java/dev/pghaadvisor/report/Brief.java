@@ -95,15 +95,6 @@ public record Brief(Report view) {
 			.toList();
 	}
 
-	/**
-	 * The worst risk that neither a verdict nor an urgent warning shows. Reports before
-	 * schema 10 didn't name one.
-	 */
-	public List<Notice> mainRisk() {
-		return (this.view.decision().requirements().isEmpty() || !urgent().isEmpty()) ? List.of()
-				: risks().stream().filter((notice) -> !notice.missed()).limit(1).toList();
-	}
-
 	/** The risks for a report's first page, after the urgent ones. */
 	public List<Notice> mainRisks() {
 		return unshownRisks().stream().limit(Math.max(0, MAIN_RISKS - urgent().size())).toList();

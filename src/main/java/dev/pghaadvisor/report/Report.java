@@ -108,6 +108,11 @@ public interface Report {
 	/** Returns whether the cluster has one member, so that nothing fails over. */
 	boolean single();
 
+	/** Open questions, which only earlier reports list. */
+	default List<String> toFindOut() {
+		return List.of();
+	}
+
 	/** A rule's sentence as this report says it. */
 	default Message said(Message sentence) {
 		return sentence;
@@ -154,19 +159,26 @@ public interface Report {
 		return single() ? null : decision().haproxy();
 	}
 
-	/** Describes the report for a link preview, without names or addresses. */
+	/** What a link preview says after the verdict. It has no names or addresses. */
 	default String preview() {
-		HaproxyAnswer haproxy = shownHaproxy();
-		return ((haproxy != null && !facts().suggested()) ? haproxy.title() + ". " : "") + headline() + "."
-				+ (decision().requirements().isEmpty() ? "" : " " + decision().score() + ".")
-				+ tiles().stream()
-					.map((tile) -> " " + tile.about() + ": " + tile.value() + ".")
-					.collect(Collectors.joining());
+		String score = decision().requirements().isEmpty() ? "" : decision().score() + ".";
+		String figures = tiles().stream()
+			.map((tile) -> " " + tile.about() + ": " + tile.value() + ".")
+			.collect(Collectors.joining());
+		return (score + figures).strip();
 	}
 
-	/** The headline, with its key if it has one. */
+	/**
+	 * The verdict, wherever people read it. Blocked advice and earlier reports only have
+	 * the {@link #headline()}, which JSON keeps.
+	 */
 	default Message title() {
-		return (clusterChange() != null) ? clusterChange().headline() : Message.plain(headline());
+		ClusterChange change = clusterChange();
+		if (change != null) {
+			return change.headline();
+		}
+		Opening opening = opening();
+		return (opening != null) ? opening.title() : Message.plain(headline());
 	}
 
 	default Brief brief() {

@@ -17,7 +17,8 @@ import dev.pghaadvisor.plan.inventory.Built;
  * lose
  * @param carried the parameters that a link to other answers keeps
  * @param details the address of the details, or empty if there are none
- * @param compare the start of a link that compares these answers with others, or empty
+ * @param compare the start of a link that compares these answers with others, which only
+ * earlier layouts have, or empty
  */
 public record ReportLinks(boolean online, boolean posted, Map<String, String> carried, String details, String compare) {
 

@@ -143,6 +143,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	 * In reports without verdicts, the questions left at "Unknown" whose real answer
 	 * could change the design.
 	 */
+	@Override
 	public List<String> toFindOut() {
 		return this.answers.stream()
 			.filter((answer) -> answer.option().equals(UNKNOWN) && this.decision.requirements().isEmpty())

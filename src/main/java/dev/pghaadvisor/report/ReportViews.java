@@ -10,8 +10,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Remedy;
 import dev.pghaadvisor.forecast.Assessment;
@@ -45,6 +43,7 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.NearMiss;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.text.Messages;
+import org.jspecify.annotations.Nullable;
 
 /** Converts a recommendation into the text and numbers shown in a report. */
 final class ReportViews {
@@ -259,13 +258,14 @@ final class ReportViews {
 		OtherSite.of(plan)
 			.ifPresent((other) -> other.inbound()
 				.forEach((rule) -> ports.add(new ReportView.Port(
-						rule.sources().equals(other.addresses()) ? "the other site's database hosts" : "backup host",
+						rule.sources().equals(other.addresses()) ? "the other site's database hosts"
+								: Messages.text("port.backup-host"),
 						Flow.Party.POSTGRESQL.title(), rule.port() + "/" + rule.protocol(), rule.purpose()))));
 		OtherSite.of(plan)
 			.filter((other) -> other.backupHosts() > 0)
 			.map(OtherSite::toBackupHost)
-			.ifPresent((rule) -> ports.add(new ReportView.Port("the other site's database hosts", "backup host",
-					rule.port() + "/" + rule.protocol(), rule.purpose())));
+			.ifPresent((rule) -> ports.add(new ReportView.Port("the other site's database hosts",
+					Messages.text("port.backup-host"), rule.port() + "/" + rule.protocol(), rule.purpose())));
 		return ports;
 	}
 

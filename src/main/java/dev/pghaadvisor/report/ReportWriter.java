@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** Turns recommendations into page content, documents and bundles. */
 public final class ReportWriter {
 
+	/** The number of {@link #documents(Recommendation)}. */
+	private static final int FORMATS = 4;
+
 	private final Advisor advisor;
 
 	private final Documents documents;
@@ -100,6 +103,18 @@ public final class ReportWriter {
 				pages.put("CHANGE.txt", change.text().getBytes(StandardCharsets.UTF_8));
 			}
 			return Components.bundle(plan, pages);
+		}
+		finally {
+			this.turns.release();
+		}
+	}
+
+	/** Counts a bundle's files without writing its reports. */
+	public int countFiles(ClusterPlan plan) {
+		this.turns.acquireUninterruptibly();
+		try {
+			int reports = plan.shape().platform().smallZip() ? 1 : FORMATS;
+			return Components.bundle(plan, Map.of()).files().size() + reports;
 		}
 		finally {
 			this.turns.release();

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.text;
 
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,13 @@ import org.thymeleaf.standard.expression.IStandardConversionService;
  */
 public record TextConversion(
 		BiFunction<Object, IExpressionContext, String> render) implements IStandardConversionService {
+
+	/** Where a template sets "unbroken", a number stays on one line with its unit. */
+	private static final Pattern BEFORE_UNIT = Pattern.compile(" (?<=\\d )(?=%|(?:ms|s|min|h|[kKMGT]i?B|[MG]bit"
+			+ "|(?:second|minute|hour|day|week|month|year|core)s?|(?:Sekunde|Minute|Stunde|Woche)n?|(?:Tag|Monat|Jahr|Kern)(?:en?)?)\\b)");
+
+	/** Browsers would break "5–9 s" after its dash. */
+	private static final Pattern IN_RANGE = Pattern.compile("–(?=\\d)");
 
 	/**
 	 * All engines share one default dialect, so each gets its own. Otherwise, the last
@@ -39,7 +47,16 @@ public record TextConversion(
 
 	@Override
 	public <T> @Nullable T convert(IExpressionContext context, @Nullable Object value, Class<T> type) {
-		return (value == null) ? null : type.cast(this.render.apply(value, context));
+		if (value == null) {
+			return null;
+		}
+		String text = this.render.apply(value, context);
+		boolean unbroken = Boolean.TRUE.equals(context.getVariable("unbroken"));
+		if (unbroken) {
+			text = BEFORE_UNIT.matcher(text).replaceAll("\u00a0");
+			text = IN_RANGE.matcher(text).replaceAll("–\u2060");
+		}
+		return type.cast(text);
 	}
 
 }

@@ -17,8 +17,8 @@ class DecisionRecordTests {
 		String record = record(
 				WRITER.view(Recommendations.ADVISOR.consult(Map.of("criticality", "internal"), Map.of())));
 		assertThat(record).containsSubsequence("# High availability for PostgreSQL\n", "Internal tool", "## Decision",
-				"Build the simple design: 3 hosts", "## Consequences", "Write outage", "## Rejected",
-				"Full: HAProxy behind a virtual IP", "## When to reconsider");
+				"the simple design, without HAProxy (3 database hosts", "## Consequences", "Write outage",
+				"## Rejected", "Full: HAProxy behind a virtual IP", "## When to reconsider");
 	}
 
 	@Test

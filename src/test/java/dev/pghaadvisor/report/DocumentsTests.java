@@ -70,7 +70,7 @@ class DocumentsTests {
 	@Test
 	void theHtmlReportUsesTheSameChartStylesAsTheSite() {
 		assertThat(text(this.documents.html(WRITER.view(Recommendations.simple()))))
-			.contains("print-color-adjust: exact", "class=\"sheet topics\"")
+			.contains("print-color-adjust: exact", "class=\"sheet rows topics\"")
 			.doesNotContain("class=\"replay\"", "In our tests")
 			.contains("<h1>High availability for PostgreSQL</h1>");
 	}

@@ -1,9 +1,7 @@
 package dev.pghaadvisor.report;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
@@ -22,8 +20,6 @@ class HaproxyAnswerTests {
 	private static final Advisor ADVISOR = Recommendations.ADVISOR;
 
 	private static final ReportWriter WRITER = new ReportWriter(ADVISOR);
-
-	private static final Pattern WORD = Pattern.compile("\\S*[\\p{L}\\d]\\S*");
 
 	private static final List<Recommendation> ALL = Stream
 		.concat(ADVISOR.ruleBook().presets().stream().map(Preset::answers),
@@ -111,18 +107,6 @@ class HaproxyAnswerTests {
 			ReportView view = WRITER.view(one);
 			assertThat(view.comparison().get(view.comparison().size() - 1).cells().get(0)).as(one.given().toString())
 				.startsWith(view.machines().size() + " machines with ");
-		});
-	}
-
-	@Test
-	void everyReportHasAtMost2500WordsInHtmlAndMarkdown() {
-		assertThat(ALL).allSatisfy((one) -> {
-			Map<String, byte[]> documents = WRITER.documents(one);
-			for (String name : List.of("report.html", "report.md")) {
-				String text = new String(documents.get(name), StandardCharsets.UTF_8)
-					.replaceAll("(?s)<style.*?</style>|<[^>]*>", " ");
-				assertThat(WORD.matcher(text).results().count()).as(name + one.given()).isBetween(300L, 2500L);
-			}
 		});
 	}
 

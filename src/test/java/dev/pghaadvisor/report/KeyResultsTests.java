@@ -68,7 +68,8 @@ class KeyResultsTests {
 		assertThat(view.why()).isEmpty();
 		assertThat(view.margin()).isEmpty();
 		assertThat(view.brief().whenTheLeaderDies()).isEmpty();
-		assertThat(view.preview()).isEqualTo("No design fits these answers.");
+		assertThat(view.title()).hasToString("No design fits these answers");
+		assertThat(view.preview()).isEmpty();
 	}
 
 	private static ReportView view(Map<String, String> answers) {

@@ -70,7 +70,7 @@ class RecommendedClusterTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "criticality=internal&hosts=two-and-witness", "hosts=two-and-witness&rpo=zero" })
 	void aWitnessLayoutsFixForDataLossMissesNothing(String query) {
-		assertThat(consult(view(consult(query, Map.of())).brief().mainRisk().get(0).fix().query(), Map.of()).missed())
+		assertThat(consult(view(consult(query, Map.of())).brief().mainRisks().get(0).fix().query(), Map.of()).missed())
 			.isZero();
 	}
 
@@ -78,8 +78,8 @@ class RecommendedClusterTests {
 	@CsvSource({ "hosts=one, one-server-has-the-only-copy", "routing=pooling, commits-wait-without-a-replica",
 			"hosts=two, sync-continues-alone" })
 	void theMainRiskIsAboutThisCluster(String query, String rule) {
-		assertThat(view(consult(query, Map.of())).brief().mainRisk()).extracting(ReportView.Notice::rule)
-			.containsExactly(rule);
+		assertThat(view(consult(query, Map.of())).brief().mainRisks()).extracting(ReportView.Notice::rule)
+			.startsWith(rule);
 	}
 
 	@Test

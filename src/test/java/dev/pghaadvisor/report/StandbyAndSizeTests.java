@@ -112,7 +112,7 @@ class StandbyAndSizeTests {
 			criticality=revenue    | commits-wait-without-a-replica
 			""")
 	void aSkippedQuestionIsTheMainRiskOnlyIfNoCommitIsAtRisk(String query, String rule) {
-		assertThat(view(query).brief().mainRisk()).extracting(ReportView.Notice::rule).containsExactly(rule);
+		assertThat(view(query).brief().mainRisks()).extracting(ReportView.Notice::rule).startsWith(rule);
 	}
 
 	@Test

@@ -80,9 +80,10 @@ class StoredSchemasTests {
 	@Test
 	void schemaSixteenShowsItsOwnVerdictReasonsAndDrawing() {
 		ReportView view = stored("16").view();
-		assertThat(HtmlUtils.htmlUnescape(new String(this.writer.html(view), StandardCharsets.UTF_8))).contains(
-				view.opening().toString(), view.designReasons().topics().get(0).consequence(),
-				view.drawing().backups().english());
+		String page = HtmlUtils.htmlUnescape(new String(this.writer.html(view), StandardCharsets.UTF_8));
+		// These two characters only prevent line breaks.
+		assertThat(page.replace("\u00a0", " ").replace("\u2060", "")).contains(view.opening().toString(),
+				view.designReasons().topics().get(0).consequence(), view.drawing().backups().english());
 	}
 
 	@Test

@@ -8,13 +8,22 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.condition.OS;
 
-/** Finds a Chrome, Chromium or Edge for {@link Requirement#CHROMIUM}. */
+/** Finds a Chrome, Chromium or Edge for {@link Requirement#CHROMIUM}, and Firefox. */
 public final class Browsers {
 
 	/** Printing a closed section needs {@code ::details-content}. */
 	static final Tool HEADLESS_SHELL = new Tool("chromium-headless-shell", "chromium-headless-shell", "131");
 
+	/** The tests read the history through the Navigation API. */
+	static final Tool FIREFOX = new Tool("firefox-esr", "firefox-esr", "147");
+
 	private Browsers() {
+	}
+
+	/** Returns an installed Firefox ESR, or else unpacks Debian's. */
+	public static Path firefox() {
+		return FIREFOX.installed()
+			.orElseGet(() -> Requirement.FIREFOX.unpacked().file("/usr/lib/firefox-esr/firefox-esr"));
 	}
 
 	/** Returns an installed browser, or else unpacks Debian's. */

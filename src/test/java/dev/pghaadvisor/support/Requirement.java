@@ -19,6 +19,9 @@ public enum Requirement {
 	/** A real browser for testing web pages. {@link Browsers} finds it. */
 	CHROMIUM(false, Browsers.HEADLESS_SHELL),
 
+	/** A second browser, whose page cache works differently. */
+	FIREFOX(false, Browsers.FIREFOX),
+
 	/** Runs scripts that are written for the cluster's Linux hosts. */
 	HOST_SHELL(false, new Tool("sh", "dash"), new Tool("awk", "mawk"), new Tool("sed", "sed", "4.2"),
 			new Tool("grep", "grep", "3.0"), new Tool("find", "findutils"), new Tool("timeout", "coreutils")),

@@ -174,8 +174,20 @@ public abstract class BrowserTest {
 	/** Creates a report from the form's current values. */
 	protected static void create(Page page) {
 		enterHosts(page);
+		shareFromHere(page);
+	}
+
+	protected static void shareFromHere(Page page) {
 		unfold(page, "#sharing");
 		page.locator("#create").click();
+		page.waitForLoadState();
+	}
+
+	/** Goes from a shared report to the recommendation for its answers. */
+	protected static void revise(Page page) {
+		page.click("#revise");
+		page.waitForLoadState();
+		page.getByText("Show the recommendation").click();
 	}
 
 	/** To save screenshots, use -Dadvisor.pictures=folder. */

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Exhaustive
 class DraftIT extends BrowserTest {
 
-	private static final String CLUSTER = "#verdict, .answer .drawing, .answer .tiles, #requirements summary, #needs";
+	private static final String CLUSTER = "#verdict, .answer .drawing, .answer .tiles, #requirements, .sheet";
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4 })
@@ -117,20 +117,19 @@ class DraftIT extends BrowserTest {
 	}
 
 	private static void assumeFullDisks(Page page) {
-		page.click("#failures");
+		page.click("#details > *");
 		unfold(page, ".assume details");
 		page.fill("#assume-disk-full", "2");
 		page.getByText("Recalculate").click();
 	}
 
 	private static void takeTheSimpleDesign(Page page) {
-		page.click("#machines");
-		page.click("#either .link, #other-design .fix");
+		page.click("#either .fix, #other-design .fix");
 	}
 
 	private static void startFromAReport(Page page) {
-		page.click("#share");
-		page.getByText("Start from these answers").click();
+		shareFromHere(page);
+		revise(page);
 	}
 
 	private static Map<String, String> download(Page page, String button) throws IOException {

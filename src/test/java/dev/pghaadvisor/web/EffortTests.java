@@ -34,7 +34,7 @@ class EffortTests {
 		assertThat(this.mvc.get()
 			.uri("/advisor?rpo=zero&" + UNMET)
 			.header("HX-Request", "true")
-			.header("HX-Current-URL", "/advisor?" + UNMET)).bodyText().contains("Missed: ", "instead of");
+			.header("HX-Current-URL", "/advisor?" + UNMET)).bodyText().contains("Missed: ", "“None”");
 		assertThat(effort.evaluations().sum()).isEqualTo(evaluations + 2);
 		assertThat(effort.remedyTrials().sum()).isEqualTo(trials);
 		assertThat(this.mvc.get().uri("/advice?" + UNMET)).hasStatusOk();

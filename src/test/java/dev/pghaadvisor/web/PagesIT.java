@@ -48,12 +48,17 @@ class PagesIT extends BrowserTest {
 		pages.put("questions", at("/advisor?storage=not-sure").andThen(PagesIT::openDetails));
 		pages.put("questions-changed", at("/advisor").andThen((page) -> {
 			page.check("#rpo-zero");
-			page.locator("#changed .asked").waitFor();
+			page.locator("#changed .said:not(.waiting)").waitFor();
 			// Axe faults any input that happens to be scrolled half under the topics.
 			page.evaluate("scrollTo(0, 0)");
 		}));
 		pages.put("replaced", at("/advisor?workload=huge&colour=blue"));
 		pages.put("advice-default", at("/advice").andThen(PagesIT::openDetails));
+		pages.put("offer-taken", at("/advice?derive=all").andThen((page) -> {
+			page.click("#either .fix");
+			page.locator("#undo").waitFor();
+			page.click("#share");
+		}));
 		pages.put("advice-details", at("/advice/details?derive=all"));
 		pages.put("advice-simple", at(SIMPLE));
 		pages.put("advice-cloud", at("/advice?network=aws&pooler=transaction&backups=s3&monitoring=prometheus")
@@ -174,9 +179,9 @@ class PagesIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/advice");
 		submit(page);
-		assertThat(page.locator(".costs .risks details > p").nth(1).isVisible()).isFalse();
+		assertThat(page.locator(".main-risks details > p").nth(1).isVisible()).isFalse();
 		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
-		assertThat(page.locator(".costs .risks details > p").nth(1).isVisible()).isTrue();
+		assertThat(page.locator(".main-risks details > p").nth(1).isVisible()).isTrue();
 		for (String unprinted : List.of("header.site", ".again button", ".share", ".delete")) {
 			assertThat(page.locator(unprinted).first().isVisible()).as(unprinted).isFalse();
 		}
@@ -187,8 +192,7 @@ class PagesIT extends BrowserTest {
 	void theChartCanBeReadAtEveryWidthAndWithoutBackgrounds() {
 		Page page = open(desktop());
 		page.navigate("/advice");
-		page.click("#failures");
-		page.click("a[href$='#failures']");
+		page.click("#details a");
 		page.locator(".failures").waitFor();
 		for (int width : List.of(360, 641, 768, 1000, 1024, 1280)) {
 			page.setViewportSize(width, 800);

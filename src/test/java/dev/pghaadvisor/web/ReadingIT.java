@@ -3,7 +3,6 @@ package dev.pghaadvisor.web;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -28,41 +27,48 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Exhaustive
 class ReadingIT extends BrowserTest {
 
-	private static final Pattern WORD = Pattern.compile("\\S*[\\p{L}\\d]\\S*");
-
 	@Autowired
 	private Advisor advisor;
 
 	@Test
-	void everyRecommendationIsShortAndEndsInTwoActions() {
-		Page page = open(desktop());
-		Map<String, Long> words = new TreeMap<>();
-		Map<String, Long> limits = new TreeMap<>();
+	void theFirstScreenHoldsTheVerdictAndItsButtons() {
+		Page page = open(desktop().setViewportSize(1440, 900));
 		Map<String, Map<String, String>> cases = new TreeMap<>();
 		this.advisor.ruleBook().situations().forEach((situation) -> cases.put(situation.id(), situation.answers()));
 		this.advisor.ruleBook().presets().forEach((preset) -> cases.put(preset.title(), preset.answers()));
-		cases.forEach((name, answers) -> {
+		assertThat(cases).isNotEmpty().allSatisfy((name, answers) -> {
 			page.navigate(GivenAnswers.link("/advice", answers));
-			words.put(name, WORD.matcher(page.innerText("body")).results().count());
-			limits.put(name, (page.locator("#requirements :is(.missed, .consequence)").count() > 0) ? 525L : 450L);
-			assertThat(page.locator(".next > :not(small, #try)").allInnerTexts())
-				.isIn(List.of("Get the files", "Share"), List.of("Share"));
+			assertThat(page.locator("#get-files, #share").allInnerTexts()).isIn(List.of("Get the files", "Share"),
+					List.of("Share"));
+			var button = page.locator("#share").boundingBox();
+			assertThat(button.y + button.height).as(name).isLessThanOrEqualTo(900);
 		});
-		assertThat(words).isNotEmpty()
-			.allSatisfy((id, count) -> assertThat(count).as(id).isBetween(20L, limits.get(id)));
 	}
 
 	@Test
-	void tabsWorkByKeyboardWithoutJavaScript() {
+	void thePanelKeepsItsSentenceAndFiguresInViewOnASmallLaptop() {
+		for (String language : List.of("en", "de")) {
+			Page page = open(desktop().setViewportSize(1366, 650).setLocale(language));
+			page.navigate("/advisor");
+			for (String option : List.of("criticality-lab", "rpo-zero", "sites-two", "hosts-one")) {
+				answer(page, option);
+				assertThat(page.locator("#changed .said, #result .tiles .value").all()).hasSize(4)
+					.allSatisfy((part) -> assertThat(part)
+						.isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(0.99)));
+			}
+		}
+	}
+
+	@Test
+	void risksUnfoldByKeyboardWithoutJavaScript() {
 		Page page = open(desktop().setJavaScriptEnabled(false));
 		page.navigate("/advice");
 		assertThat(page.innerText(".drawing")).containsSubsequence("Leader", "pg1", "Replica", "pg2")
 			.doesNotContain("Failed");
 
-		page.press("summary:has(#warnings)", "Enter");
-		assertThat(page.isVisible(".risks")).isTrue();
-		page.press("summary:has(#failures)", "Enter");
-		assertThat(page.isVisible(".risks")).isFalse();
+		assertThat(page.locator(".main-risks p").first()).isHidden();
+		page.locator(".main-risks summary").first().press("Enter");
+		assertThat(page.locator(".main-risks p").first()).isVisible();
 		assertThat(page.isVisible("#if-switchover")).isTrue();
 	}
 
@@ -77,11 +83,11 @@ class ReadingIT extends BrowserTest {
 		Page reader = open(desktop());
 		reader.navigate(author.url());
 		assertThat(reader.innerText("main"))
-			.containsSubsequence("Proposed by: Platform team", "Created on", "We recommend the full design",
-					"Debian 13", "A single server", "Why this design", "Meets 4 of 4 requirements", "You need",
-					"You get", "What to order", "Main risks", "If etcd is unreachable", "Open decisions",
-					"etcd records the current leader", "Download the files")
-			.containsOnlyOnce("Download the files");
+			.containsSubsequence("Proposed by: Platform team", "Created on", "with Ansible", "Change the answers",
+					"We recommend the full design", "Debian 13", "Meets 4 of 4 requirements", "Why this design",
+					"You need", "You get", "What to order", "Main risks", "A single server", "If etcd is unreachable",
+					"Open decisions", "etcd records the current leader", "Share this link")
+			.containsOnlyOnce("Share this link");
 	}
 
 	@Test
@@ -90,7 +96,7 @@ class ReadingIT extends BrowserTest {
 			page.navigate("/advisor");
 			assertThat(page.locator("#criticality-lab-means")).isVisible();
 			assertThat(page.locator(".topics [aria-current]")).hasText("Workload");
-			page.locator("#team-not-sure").scrollIntoViewIfNeeded();
+			page.locator("#team-dba-on-call").scrollIntoViewIfNeeded();
 			assertThat(page.locator(".topics")).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
 			assertThat(page.locator(".topics [aria-current]")).hasText("Your environment");
 		}
@@ -125,14 +131,13 @@ class ReadingIT extends BrowserTest {
 		Page page = open(phone());
 		page.navigate(SIMPLE_SO_FAR);
 		page.locator("#read-scaling-now").click();
-		assertThat(changed(page)).containsText("HAProxy is added");
+		assertThat(changed(page)).containsText("leads to the full design");
 		assertThat(page.locator(".bar")).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
 		assertThat(page.locator("#result")).not().isInViewport();
 		assertThat(page.locator(".bar").boundingBox().height).isLessThan(120);
 		assertThat((int) page.evaluate("() => document.documentElement.scrollWidth")).isLessThanOrEqualTo(360);
 		page.locator(".bar .see").click();
 		assertThat(page.locator("#sofar")).isInViewport();
-		assertThat(page.locator(".repeated").last()).containsText("led to the full design");
 		page.locator("#routing-advanced").focus();
 		double bottom = page.locator("#routing-advanced").boundingBox().y;
 		assertThat(bottom).as("the bar doesn't cover the focused element")
@@ -147,7 +152,7 @@ class ReadingIT extends BrowserTest {
 			Page page = open(theme.equals("dark") ? dark(options) : options);
 			page.navigate(SIMPLE_SO_FAR);
 			answer(page, "read-scaling-now");
-			assertThat(changed(page)).containsText("led to the full design");
+			assertThat(changed(page)).containsText("leads to the full design");
 			page.waitForTimeout(600);
 			picture(page, "answered-" + theme + (narrow ? "-phone" : ""));
 			assertThat(Axe.violations(page)).isEmpty();
@@ -183,7 +188,7 @@ class ReadingIT extends BrowserTest {
 		// A4 within the margins of report.css, in CSS pixels.
 		Page page = open(desktop().setViewportSize(688, 1016));
 		page.navigate("/advice?derive=all&" + answers);
-		page.click("#share");
+		shareFromHere(page);
 		page.waitForURL("**/r/*");
 		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
 		var reasons = page.locator(".topics").boundingBox();

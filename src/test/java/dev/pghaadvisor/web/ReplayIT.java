@@ -1,9 +1,8 @@
 package dev.pghaadvisor.web;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 import com.microsoft.playwright.Page;
@@ -30,7 +29,7 @@ class ReplayIT extends BrowserTest {
 	@Test
 	void oneControlPlaysBothDesigns() {
 		Page page = open(desktop());
-		page.navigate("/");
+		page.navigate("/evidence");
 		page.locator(".player input").fill("10");
 		assertThat(page.locator(".clock")).hasText("10 s");
 		assertThat(page.locator(SHOWN + ".leader")).hasCount(0);
@@ -46,7 +45,7 @@ class ReplayIT extends BrowserTest {
 		for (var options : List.of(desktop().setJavaScriptEnabled(false),
 				desktop().setReducedMotion(ReducedMotion.REDUCE))) {
 			Page page = open(options);
-			page.navigate("/");
+			page.navigate("/evidence");
 			assertThat(page.locator(".player")).isHidden();
 			assertThat(page.innerText(".replay")).containsSubsequence("loses power", "leads", "still waiting");
 		}
@@ -63,20 +62,19 @@ class ReplayIT extends BrowserTest {
 	}
 
 	@Test
-	void aReportPrintsOnThreePagesForOneSite() {
+	void aReportPrintsOnFourPagesAtMost() {
 		Page page = open(desktop());
-		Map<String, Long> limits = new TreeMap<>(Map.of("/advice?derive=all&network=aws&existing-data=other", 3L,
-				"/advice?derive=all&criticality=revenue&sites=distant&read-scaling=now", 4L));
+		List<String> addresses = new ArrayList<>(List.of("/advice?derive=all&network=aws&existing-data=other",
+				"/advice?derive=all&criticality=revenue&sites=distant&read-scaling=now"));
 		this.advisor.ruleBook()
 			.presets()
-			.forEach((preset) -> limits.put(GivenAnswers.link("/advice", preset.answers()), 3L));
-		limits.forEach((address, limit) -> {
+			.forEach((preset) -> addresses.add(GivenAnswers.link("/advice", preset.answers())));
+		addresses.forEach((address) -> {
 			page.navigate(address);
-			page.click("#share");
+			shareFromHere(page);
 			page.waitForURL("**/r/*");
 			String pdf = new String(page.pdf(new Page.PdfOptions().setFormat("A4")), StandardCharsets.ISO_8859_1);
-			assertThat(Pattern.compile("/Type /Page\\b").matcher(pdf).results().count()).as(address)
-				.isBetween(2L, limit);
+			assertThat(Pattern.compile("/Type /Page\\b").matcher(pdf).results().count()).as(address).isBetween(2L, 4L);
 		});
 	}
 

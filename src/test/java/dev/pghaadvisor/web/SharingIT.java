@@ -25,8 +25,8 @@ class SharingIT extends BrowserTest {
 	void aPageWithOwnHostsSaysSoAndSharesThem() {
 		Page page = withOwnHosts();
 		create(page);
-		page.getByText("Start from these answers").click();
-		assertThat(page.locator("#share-means").textContent()).contains("with your addresses");
+		revise(page);
+		assertThat(page.isChecked("#addresses-mine")).isTrue();
 		assertThat(share(page)).contains("10.8.0.11");
 	}
 
@@ -36,10 +36,26 @@ class SharingIT extends BrowserTest {
 		page.locator("#sharing > summary").click();
 		page.locator("#addresses-examples").check();
 		page.goBack();
-		page.locator("#share-means").getByText("example addresses").waitFor();
+		page.locator(".next:has(#addresses-examples:checked)").waitFor();
 		page.locator("form#hosts [name=sshUser]").getAttribute("value");
-		page.locator("#share").click();
+		shareFromHere(page);
 		assertThat(answers(page) + page.content()).doesNotContain(PRIVATE);
+	}
+
+	@Test
+	void yourReportsHaveTheirPurposeTimeAndMachines() {
+		Page page = open(desktop());
+		for (String purpose : List.of("<b>Shop</b>", "Billing")) {
+			page.navigate("/advice?derive=all");
+			page.click("#share");
+			page.fill("#purpose", purpose);
+			page.press("#purpose", "Enter");
+			page.waitForURL("**/r/*");
+		}
+		page.navigate("/");
+
+		assertThat(page.innerText("#seen ul")).containsSubsequence("Billing", "3 database hosts", "<b>Shop</b>")
+			.containsPattern("\\d:\\d\\d:\\d\\d");
 	}
 
 	private Page withOwnHosts() {
@@ -60,7 +76,7 @@ class SharingIT extends BrowserTest {
 	/** Checks that the link shows the page's cluster, and returns its answers.yaml. */
 	private static String share(Page page) {
 		List<String> shown = cluster(page);
-		page.locator("#share").click();
+		shareFromHere(page);
 		String answers = answers(page);
 		assertThat(cluster(page)).hasSize(2).isEqualTo(shown);
 		return answers;

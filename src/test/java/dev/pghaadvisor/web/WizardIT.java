@@ -39,7 +39,7 @@ class WizardIT extends BrowserTest {
 
 		create(page);
 		assertThat(page.url()).matches(".*/r/[A-Za-z0-9_-]{22}");
-		Download download = page.waitForDownload(() -> page.getByText("Download the files (zip").click());
+		Download download = page.waitForDownload(() -> page.click("#zip"));
 		assertThat(download.suggestedFilename()).startsWith("orders-").endsWith(".zip");
 		Path zip = folder.resolve("bundle.zip");
 		download.saveAs(zip);
@@ -78,7 +78,7 @@ class WizardIT extends BrowserTest {
 		page.locator("#vip").fill("10.8.0.10");
 		page.locator("#backupHostAddress").fill("10.8.0.41");
 		create(page);
-		Download download = page.waitForDownload(() -> page.getByText("Download the files (zip").click());
+		Download download = page.waitForDownload(() -> page.click("#zip"));
 
 		assertThat(download.path()).isNotEmptyFile();
 		assertThat(page.request().get(page.url() + "/files/answers.yaml").text())
@@ -94,7 +94,7 @@ class WizardIT extends BrowserTest {
 		create(page);
 		assertThat(page.locator("#link").inputValue()).startsWith(PUBLIC + "/r/");
 		assertThat(page.locator("#copy").isVisible()).isFalse();
-		page.getByText("Start from these answers").click();
+		revise(page);
 		assertThat(page.locator("h1").textContent()).isEqualTo("Your recommendation");
 	}
 

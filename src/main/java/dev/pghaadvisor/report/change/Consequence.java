@@ -1,215 +1,144 @@
 package dev.pghaadvisor.report.change;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Evaluation;
 import dev.pghaadvisor.advice.Summary;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.questionnaire.Answer;
 import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Prompt;
-import dev.pghaadvisor.report.Outline;
 import dev.pghaadvisor.rules.Finding;
-import org.jspecify.annotations.Nullable;
+import dev.pghaadvisor.text.Message;
 
 /**
- * Describes the effect of changed answers.
+ * What a change of answers did, in one sentence.
  *
- * @param asked the question with the new answer and the old one
- * @param effect the outcome, worded to continue {@code asked} as one sentence
- * @param parts the main changes, in a few words each
- * @param details the reasons, warnings and settings that changed, one per line
+ * @param answers the answers that the user changed, without those that followed
+ * @param effect the one or two largest effects, worded to follow the sentence's subject
  */
-public record Consequence(String asked, String effect, List<String> parts, List<String> details) {
-
-	private static final int MAX_SETTINGS_PER_SENTENCE = 2;
+public record Consequence(List<ChangedAnswer> answers, Message effect) {
 
 	public Consequence {
-		parts = List.copyOf(parts);
-		details = List.copyOf(details);
+		answers = List.copyOf(answers);
 	}
 
-	/**
-	 * Compares the recommendations for two sets of answers.
-	 * @param then the recommendation before the answers changed
-	 * @param now the recommendation after the answers changed
-	 */
-	private static Consequence of(Evaluation then, Evaluation now) {
-		List<String> parts = new ArrayList<>();
-		List<String> details = new ArrayList<>();
-		String effect = (now.plan() == null) ? blocked(then, now, details)
-				: (then.plan() == null)
-						? "made the " + design(now) + " design possible, with " + hosts(now.summary()) + "."
-						: planned(then, now, parts, details);
-		return new Consequence(asked(then.advice().answers(), now.advice().answers()), effect, parts, details);
-	}
-
-	private static String design(Evaluation evaluation) {
-		return Objects.requireNonNull(evaluation.advice().design()).id();
-	}
-
-	/** Lists up to two changed answers, or counts them if there are more. */
-	private static String asked(Answers then, Answers now) {
-		List<String> asked = new ArrayList<>();
-		for (Answer answer : now.all()) {
-			String before = label(then, answer.question().id());
-			String after = label(now, answer.question().id());
-			Prompt prompt = now.questionnaire().prompt(answer.question().id());
-			if (!before.equals(after) && !(prompt.follows(then) && prompt.follows(now))) {
-				asked.add("%s “%s” instead of “%s”".formatted(answer.question().text(), after, before));
-			}
-		}
-		return (asked.size() > 2) ? asked.size() + " changed answers" : String.join(" and ", asked);
-	}
-
-	/** Quotes what the user chose, even if the advisor built on another option. */
-	private static String label(Answers answers, String question) {
-		Answer own = answers.unadjusted(question);
-		Answer answer = (own.source() == AnswerSource.GIVEN) ? own : answers.answer(question);
-		return (answer.source() == AnswerSource.ASSUMED) ? "Not sure" : answer.option().label();
-	}
-
-	private static String blocked(Evaluation then, Evaluation now, List<String> details) {
-		List<Difference> blockers = Differences.between("", Outline.of(then).blockers(), Outline.of(now).blockers());
-		if (then.plan() != null) {
-			return "ruled out every design: "
-					+ sentence(now.advice().blockers().stream().map(Finding::message).toList());
-		}
-		if (blockers.isEmpty()) {
-			return "changed nothing: there is still no suitable design.";
-		}
-		news("New blocker: ", "No longer a blocker: ", blockers, details);
-		return "changed the blockers, but there is still no suitable design.";
-	}
-
-	private static String planned(Evaluation then, Evaluation now, List<String> parts, List<String> details) {
-		Outline before = Outline.of(then);
-		Outline after = Outline.of(now);
-		shape(then.summary(), now.summary(), parts);
-		etcd(then.plan(), now.plan(), parts);
-		if (!before.score().equals(after.score())) {
-			parts.add(after.score());
-		}
-		counted("reason", Differences.between("", before.reasons(), after.reasons()), parts, details);
-		counted("warning", Differences.between("", before.warnings(), after.warnings()), parts, details);
-		settings(Differences.ofSettings(then.advice(), before.settings(), now.advice(), after.settings()), parts,
-				details);
-		String outcome = (then.advice().design() != now.advice().design())
-				? "led to the %s design instead of the %s one".formatted(design(now), design(then))
-				: (parts.isEmpty() && then.advice().settings().asMap().equals(now.advice().settings().asMap()))
-						? "changed nothing" : "kept the " + design(now) + " design";
-		return outcome + ".";
-	}
-
-	private static void shape(Summary then, Summary now, List<String> parts) {
-		if (now.hosts() != then.hosts()) {
-			parts.add(then.hosts() + " → " + hosts(now));
-		}
-		Map<String, Integer> before = programs(then);
-		Map<String, Integer> after = programs(now);
-		after.keySet()
-			.stream()
-			.filter((name) -> !before.containsKey(name))
-			.forEach((name) -> parts.add(name + " is added"));
-		before.keySet().stream().filter((name) -> !after.containsKey(name)).forEach((name) -> parts.add("no " + name));
-		if (!now.entry().equals(then.entry())) {
-			parts.add("clients connect through " + now.entry());
-		}
-		if (!now.outage().equals(then.outage())) {
-			parts.add("worst-case write outage " + then.outage().replace("\u00a0s", "") + " → " + now.outage());
-		}
-	}
-
-	/** Adds a note if etcd moves to or from dedicated hosts. */
-	private static void etcd(@Nullable ClusterPlan then, @Nullable ClusterPlan now, List<String> parts) {
-		if (then == null || now == null) {
-			return;
-		}
-		boolean before = then.shape().etcdOnDatabaseHosts();
-		boolean after = now.shape().etcdOnDatabaseHosts();
-		if (before != after) {
-			parts.add(after ? "etcd moves onto the database hosts" : "etcd moves to dedicated hosts");
-		}
-	}
-
-	private static String hosts(Summary summary) {
-		return summary.hosts() + ((summary.hosts() == 1) ? " host" : " hosts");
-	}
-
-	private static Map<String, Integer> programs(Summary summary) {
-		return summary.programs()
-			.stream()
-			.collect(Collectors.toMap(Summary.Program::name, Summary.Program::count, (one, other) -> one,
-					LinkedHashMap::new));
-	}
-
-	/**
-	 * Adds the number of differences to the summary and lists each difference in the
-	 * details.
-	 */
-	private static void counted(String kind, List<Difference> differences, List<String> parts, List<String> details) {
-		int added = 0;
-		int gone = 0;
-		for (Difference difference : differences) {
-			added += difference.isAdded() ? 1 : 0;
-			gone += difference.isGone() ? 1 : 0;
-		}
-		number(added, "new " + kind, "", parts);
-		number(gone, kind, " fewer", parts);
-		number(differences.size() - added - gone, kind, " with different numbers", parts);
-		news("New " + kind + ": ", "No longer a " + kind + ": ", differences, details);
-	}
-
-	private static void number(int number, String kind, String end, List<String> parts) {
-		if (number > 0) {
-			parts.add(number + " " + kind + ((number > 1) ? "s" : "") + end);
-		}
-	}
-
-	private static void news(String added, String gone, List<Difference> differences, List<String> details) {
-		for (Difference difference : differences) {
-			details.add(difference.isGone() ? gone + difference.then()
-					: difference.isAdded() ? added + difference.now() : "Now: " + difference.now());
-		}
-	}
-
-	private static void settings(List<Difference> differences, List<String> parts, List<String> details) {
-		if (differences.isEmpty()) {
-			return;
-		}
-		if (differences.size() <= MAX_SETTINGS_PER_SENTENCE) {
-			differences.forEach((difference) -> parts.add(setting(difference)));
-			return;
-		}
-		parts.add(differences.size() + " settings have different values");
-		details
-			.add("Settings: " + differences.stream().map(Consequence::setting).collect(Collectors.joining(", ")) + ".");
-	}
-
-	private static String setting(Difference difference) {
-		return difference.isGone() ? difference.what() + " is no longer set"
-				: difference.isAdded() ? difference.what() + " is set to " + difference.now()
-						: "%s %s → %s".formatted(difference.what(), difference.then(), difference.now());
-	}
-
-	private static String sentence(List<String> parts) {
-		String sentence = String.join(" ", parts);
-		return sentence.endsWith(".") ? sentence : sentence + ".";
-	}
-
-	/** Describes the effect of changed answers. Returns empty if no answer changed. */
+	/** Returns empty if no answer changed. */
 	public static Optional<Consequence> between(Evaluation then, Evaluation now) {
 		Answers before = then.advice().answers();
 		Answers after = now.advice().answers();
 		return (before.given().equals(after.given()) && before.options().equals(after.options())) ? Optional.empty()
 				: Optional.of(of(then, now));
+	}
+
+	public static Consequence of(Evaluation then, Evaluation now) {
+		return new Consequence(changed(then.advice().answers(), now.advice().answers()), effect(then, now));
+	}
+
+	private static List<ChangedAnswer> changed(Answers then, Answers now) {
+		List<ChangedAnswer> changed = new ArrayList<>();
+		for (Answer answer : now.all()) {
+			String before = label(then, answer.question().id());
+			String after = label(now, answer.question().id());
+			Prompt prompt = now.questionnaire().prompt(answer.question().id());
+			if (!before.equals(after) && !(prompt.follows(then) && prompt.follows(now))) {
+				changed.add(new ChangedAnswer(answer.question().text(), before, after));
+			}
+		}
+		return changed;
+	}
+
+	/** Quotes what the user chose, even if the advisor built on another option. */
+	private static String label(Answers answers, String question) {
+		Answer own = answers.unadjusted(question);
+		return (own.source() == AnswerSource.ASSUMED) ? "Not sure" : own.option().label();
+	}
+
+	private static Message effect(Evaluation then, Evaluation now) {
+		Assessment before = then.assessment();
+		Assessment after = now.assessment();
+		if (after == null) {
+			return Message.of((before == null) ? "effect.still-blocked" : "effect.blocked");
+		}
+		if (before == null) {
+			return design(after.plan());
+		}
+		List<Message> effects = new ArrayList<>();
+		addIfChanged(design(before.plan()), design(after.plan()), effects);
+		Summary was = then.summary();
+		Summary is = now.summary();
+		if (machines(was) != machines(is)) {
+			effects.add(Message.of("effect.machines", machines(is), machines(was)));
+		}
+		addIfChanged(unmet(then), unmet(now), effects);
+		addIfChanged(replication(before.plan()), replication(after.plan()), effects);
+		addIfChanged(entry(before), entry(after), effects);
+		addIfChanged(outage(before), outage(after), effects);
+		if (effects.isEmpty()) {
+			return smallerEffect(then, now, before.plan().inventory().toMap().equals(after.plan().inventory().toMap()));
+		}
+		return (effects.size() == 1) ? effects.get(0) : Message.of("effect.both", effects.get(0), effects.get(1));
+	}
+
+	private static Message smallerEffect(Evaluation then, Evaluation now, boolean sameInventory) {
+		boolean added = !warnings(then).containsAll(warnings(now));
+		boolean gone = !warnings(now).containsAll(warnings(then));
+		if (added) {
+			return Message.of(gone ? "effect.other-warnings" : "effect.new-warning");
+		}
+		if (gone) {
+			return Message.of("effect.warning-gone");
+		}
+		boolean sameSettings = then.advice().settings().asMap().equals(now.advice().settings().asMap());
+		return Message.of((sameSettings && sameInventory) ? "effect.none" : "effect.settings");
+	}
+
+	private static void addIfChanged(Message before, Message after, List<Message> effects) {
+		if (!before.equals(after)) {
+			effects.add(after);
+		}
+	}
+
+	private static Message design(ClusterPlan plan) {
+		return Message.of("effect.design." + (plan.shape().single() ? "manual" : plan.shape().design().id()));
+	}
+
+	private static int machines(Summary summary) {
+		return summary.groups().stream().mapToInt(Summary.Group::hosts).sum();
+	}
+
+	private static Message unmet(Evaluation evaluation) {
+		return Message.of("effect.unmet", evaluation.requirements().stream().filter((one) -> !one.met()).count());
+	}
+
+	private static Message replication(ClusterPlan plan) {
+		Synchronous mode = plan.synchronous();
+		if (mode.strict()) {
+			return Message.of("effect.strict");
+		}
+		return Message.of(mode.on() ? "effect.synchronous" : "effect.asynchronous");
+	}
+
+	private static Message entry(Assessment cluster) {
+		return Message.of("effect.entry." + cluster.shape().entry().id());
+	}
+
+	private static Message outage(Assessment cluster) {
+		return cluster.outage().unbounded() ? Message.of("effect.no-bound")
+				: Message.of("effect.outage", cluster.outage().seconds());
+	}
+
+	private static List<String> warnings(Evaluation evaluation) {
+		return evaluation.warnings().stream().map(Finding::rule).toList();
+	}
+
+	/** A question's text, and the labels of its old and new answer. */
+	public record ChangedAnswer(String question, String before, String after) {
 	}
 
 }

@@ -107,7 +107,7 @@ class ApiController {
 					schema = @Schema(type = "string")),
 			content = @Content(mediaType = "application/zip", schema = @Schema(type = "string", format = "binary")))
 	@Parameter(name = FilesParameter.NAME, in = ParameterIn.QUERY,
-			description = "configs leaves out the playbooks and programs. Its notices name the requirements that only the full bundle meets. demo runs the design in containers, and its notices say what differs.",
+			description = "configs leaves out the playbooks and programs. Its notices name the requirements that only the Ansible zip meets. demo runs the design in containers, and its notices say what differs.",
 			schema = @Schema(type = "string", allowableValues = { "full", "configs", "demo" }, defaultValue = "full"))
 	@PostMapping(path = "/bundle.zip",
 			consumes = { MediaType.APPLICATION_JSON_VALUE, MediaType.APPLICATION_YAML_VALUE })

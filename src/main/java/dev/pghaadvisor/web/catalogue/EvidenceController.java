@@ -2,6 +2,7 @@ package dev.pghaadvisor.web.catalogue;
 
 import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,12 +15,18 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.EvidenceMatrix;
 import dev.pghaadvisor.forecast.evidence.EvidenceTable;
 import dev.pghaadvisor.forecast.evidence.PlatformProof;
+import dev.pghaadvisor.forecast.evidence.RecordedFailure;
+import dev.pghaadvisor.forecast.evidence.RecordedSetup;
+import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.report.Replay;
+import dev.pghaadvisor.report.ReplayConclusion;
 import dev.pghaadvisor.web.input.GivenAnswers;
 
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 
 /** Shows the measurements from every lab run, including failed runs. */
 @Controller
@@ -47,10 +54,23 @@ class EvidenceController {
 	}
 
 	@GetMapping("/evidence")
-	String evidence(Model model, Locale locale) {
+	String evidence(@RequestParam(defaultValue = "") String failure, @RequestParam(defaultValue = "") String setup,
+			Model model, Locale locale) {
 		model.addAttribute("sizes", new SizeNames(locale));
 		model.addAllAttributes(this.tables.get());
+		Replay replay = Replay.of(chosen(failure, RecordedFailure.POWER_LOSS),
+				chosen(setup, RecordedSetup.VIP_ON_LEADER));
+		model.addAttribute("replay", replay.abridged());
+		model.addAttribute("conclusion", ReplayConclusion.of(replay));
 		return "evidence";
+	}
+
+	private static <E extends Enum<E> & Named> E chosen(String id, E otherwise) {
+		return EnumSet.allOf(otherwise.getDeclaringClass())
+			.stream()
+			.filter((one) -> one.id().equals(id))
+			.findFirst()
+			.orElse(otherwise);
 	}
 
 	/**

@@ -1,15 +1,19 @@
 package dev.pghaadvisor.web.files;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.bundle.Bundle;
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.server.ErrorPages;
 import dev.pghaadvisor.web.server.FilesParameter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -38,6 +42,22 @@ public class Downloads {
 
 	public static boolean asksForSmallZip(HttpServletRequest request) {
 		return FilesParameter.of(request) == BundleKind.CONFIGS;
+	}
+
+	/** The zips of a recommendation, starting with the one that suits it best. */
+	public List<ZipChoice> choices(Recommendation recommendation, SmallZip small) {
+		ClusterPlan plan = Objects.requireNonNull(recommendation.plan());
+		ZipChoice ansible = choice(recommendation, BundleKind.FULL, List.of());
+		ZipChoice script = choice(recommendation, BundleKind.CONFIGS, small.gaps());
+		if (!small.offered()) {
+			return List.of(plan.shape().platform().installed() ? ansible : script);
+		}
+		return plan.advice().answers().is("criticality", "lab") ? List.of(script, ansible) : List.of(ansible, script);
+	}
+
+	private ZipChoice choice(Recommendation recommendation, BundleKind kind, List<Message> gaps) {
+		return new ZipChoice(kind.id(), gaps, () -> this.writer
+			.countFiles(Objects.requireNonNull(this.writer.advisor().withFiles(recommendation, kind).plan())));
 	}
 
 	/** The kind of zip that the request asks for. */

@@ -28,7 +28,7 @@ public record CarriedOver(String name, String label, String value, boolean answe
 	public static final String FIELD = "carriedOver";
 
 	/** The button that drops the values that it lists. */
-	private static final String AGAIN = "deriveAgain";
+	static final String AGAIN = "deriveAgain";
 
 	private static final List<InventoryField<?>> DERIVED = List.of(InventoryFields.APPLICATION_CIDRS,
 			InventoryFields.MONITORING_CIDRS, InventoryFields.VIRTUAL_ROUTER_ID, InventoryFields.DATABASE_MEMORY_GB,

@@ -56,6 +56,13 @@ public class Drafts {
 		return read(given, given.onPage(), typed);
 	}
 
+	/** The draft that the page showed, if the user clicked one of its offers. */
+	public Optional<Draft> beforeOffer(MultiValueMap<String, String> form) {
+		MultiValueMap<String, String> shown = new LinkedMultiValueMap<>(form);
+		boolean offered = shown.keySet().removeAll(List.of(INSTEAD, CarriedOver.AGAIN));
+		return offered ? Optional.of(ofForm(shown)) : Optional.empty();
+	}
+
 	/** The same hosts and assumptions with other answers. */
 	public Draft withAnswers(GivenAnswers other, MultiValueMap<String, String> form) {
 		if (TypedInventory.kept(form).isEmpty()) {

@@ -1,6 +1,5 @@
 package dev.pghaadvisor.web.landing;
 
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,17 +9,12 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Evaluation;
-import dev.pghaadvisor.forecast.evidence.RecordedFailure;
-import dev.pghaadvisor.forecast.evidence.RecordedSetup;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.report.Drawing;
-import dev.pghaadvisor.report.Replay;
-import dev.pghaadvisor.report.ReplayConclusion;
 import dev.pghaadvisor.report.ReportView.Machine;
 import dev.pghaadvisor.rules.Preset;
 import dev.pghaadvisor.web.input.GivenAnswers;
@@ -36,7 +30,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The home page: the two designs, the presets and the replay. */
+/** The home page: the two designs and the presets. */
 @Controller
 class HomeController {
 
@@ -86,19 +80,11 @@ class HomeController {
 			return ResponseEntity.ok().contentType(MediaType.TEXT_PLAIN).body(this.help.text());
 		}
 		model.addAllAttributes(this.content.get());
-		Replay replay = Replay.of(chosen(failure, RecordedFailure.POWER_LOSS),
-				chosen(setup, RecordedSetup.VIP_ON_LEADER));
-		model.addAttribute("replay", replay.abridged());
-		model.addAttribute("conclusion", ReplayConclusion.of(replay));
+		// Links from earlier releases choose a replay here.
+		Map<String, String> replay = (failure + setup).isEmpty() ? Map.of()
+				: Map.of("failure", failure, "setup", setup);
+		model.addAttribute("replayLink", GivenAnswers.link("/evidence", replay) + "#replay");
 		return "home";
-	}
-
-	private static <E extends Enum<E> & Named> E chosen(String id, E otherwise) {
-		return EnumSet.allOf(otherwise.getDeclaringClass())
-			.stream()
-			.filter((one) -> one.id().equals(id))
-			.findFirst()
-			.orElse(otherwise);
 	}
 
 	@GetMapping("/api")
@@ -114,8 +100,7 @@ class HomeController {
 		String neighbour = (index > 0) ? all.get(index - 1).title() : "";
 		return new PresetLine(preset.title(), preset.description(), evaluation.summary().title(),
 				comparison.differencesFromDefault(index), neighbour, comparison.differencesFromPrevious(index),
-				GivenAnswers.link("/advice", given), GivenAnswers.link("/advisor", given),
-				GivenAnswers.link("/compare", Map.of("b", GivenAnswers.query(given))));
+				GivenAnswers.link("/advice", given), GivenAnswers.link("/advisor", given));
 	}
 
 	/** A design, and the situations that it fits. */
@@ -129,7 +114,7 @@ class HomeController {
 	 * @param neighbour the previous preset, or empty for the first card
 	 */
 	record PresetLine(String title, String description, String leadsTo, long differencesFromDefault, String neighbour,
-			long differencesFromPrevious, String adviceLink, String wizardLink, String compareLink) {
+			long differencesFromPrevious, String adviceLink, String wizardLink) {
 
 	}
 

@@ -99,13 +99,17 @@ final class Phrasebook {
 	}
 
 	/**
-	 * Adds a pattern of {@link java.text.MessageFormat}. One with arguments must be a
-	 * single sentence.
+	 * Adds a pattern of {@link java.text.MessageFormat}, and each of its sentences.
 	 */
 	void learnFormat(String english, String other) {
 		if (!english.contains("{")) {
 			learn(english, other);
 			return;
+		}
+		String[] ours = SENTENCE_BOUNDARY.split(english);
+		String[] theirs = SENTENCE_BOUNDARY.split(other);
+		for (int place = 0; ours.length > 1 && ours.length == theirs.length && place < ours.length; place++) {
+			learnFormat(ours[place].replace("''", "'"), theirs[place].replace("''", "'"));
 		}
 		// An argument is translated if possible, and is otherwise a name.
 		for (String gap : List.of("{a$1}", "{A$1}")) {

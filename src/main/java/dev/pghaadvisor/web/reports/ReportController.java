@@ -89,17 +89,12 @@ class ReportController {
 		model.addAttribute("files", report.hasFiles());
 		model.addAttribute("smallZip", report.smallZip());
 		model.addAttribute("mine", deletion != null);
-		model.addAttribute("again", again(report));
+		model.addAttribute("playbooks", hasPlaybooks(report));
 		if (report.inventory() != null) {
 			model.addAttribute("subnets", report.inventory().get(InventoryFields.APPLICATION_CIDRS.id()));
-			model.addAttribute("running",
-					JsonMapper.shared()
-						.writeValueAsString(new TreeMap<>(Map.of("answers", answers(report), "inventory",
-								withLayout(report.inventory(), report), FilesParameter.NAME, report.kind().id()))));
 		}
-		model.addAttribute(GivenAnswers.CURRENT, parameters(report));
-		model.addAttribute("compareWith", compareWith(report));
-		model.addAttribute("links", links(report, compareWith(report) + "&b="));
+		addWaysOut(report, model);
+		model.addAttribute("links", links(report, report.view().hasEarlierLayout() ? compareWith(report) + "&b=" : ""));
 		model.addAttribute("today",
 				this.writer.isOutdated(report.rulesVersion(), report.generatorVersion()) ? Reevaluation.of(this.writer,
 						this.reports.earlier(report),
@@ -116,9 +111,26 @@ class ReportController {
 		StoredReport report = FoundReport.of(this.reports.find(token));
 		model.addAttribute("view", report.view());
 		model.addAttribute("token", token);
-		model.addAttribute(GivenAnswers.CURRENT, parameters(report));
+		addWaysOut(report, model);
 		model.addAttribute("links", links(report, ""));
 		return "details";
+	}
+
+	/** Lets each page of a report pass on everything that its author entered. */
+	private void addWaysOut(StoredReport report, Model model) {
+		model.addAttribute(GivenAnswers.CURRENT, parameters(report));
+		model.addAttribute("again", again(report));
+		if (report.inventory() != null) {
+			model.addAttribute("running",
+					JsonMapper.shared()
+						.writeValueAsString(new TreeMap<>(Map.of("answers", answers(report), "inventory",
+								withLayout(report.inventory(), report), FilesParameter.NAME, report.kind().id()))));
+		}
+	}
+
+	/** RHEL's only zip has the shell script. */
+	private static boolean hasPlaybooks(StoredReport report) {
+		return report.kind() != BundleKind.CONFIGS && !report.answers().getOrDefault("platform", "").startsWith("rhel");
 	}
 
 	/** The entries that can go into a URL. */
@@ -180,7 +192,7 @@ class ReportController {
 		StoredReport stored = FoundReport.of(this.reports.find(token));
 		String report = "/r/" + token;
 		model.addAttribute("back", report);
-		model.addAttribute(GivenAnswers.CURRENT, parameters(stored));
+		addWaysOut(stored, model);
 		return FilesPage.show(this.reports.files(stored).byPath(), path, beside, null,
 				new FileLinks(report + "/read/", report + "/files/", "", ""), model);
 	}

@@ -50,6 +50,7 @@ class AdvicePage {
 		Report view = this.writer.sections(part.apply(recommendation));
 		model.addAttribute("draft", draft);
 		model.addAttribute("resume", resume);
+		model.addAttribute("sharing", new Sharing(draft.table().fields()));
 		model.addAttribute("fit", Fit.of(draft.assumptions().carried().get(FactsCode.PARAMETER), recommendation));
 		model.addAttribute("view", view);
 		// Evaluated on demand, because the wizard doesn't show the suggested changes.
@@ -63,8 +64,7 @@ class AdvicePage {
 		kept.putAll(draft.assumptions().carried());
 		kept.remove(FactsCode.PARAMETER);
 		ReportLinks links = new ReportLinks(true, model.containsAttribute("posted"), kept,
-				GivenAnswers.link("/advice/details", draft.parameters()),
-				GivenAnswers.link("/compare", Map.of("a", GivenAnswers.query(given.carried()))) + "&b=");
+				GivenAnswers.link("/advice/details", draft.parameters()), "");
 		model.addAttribute("links", links);
 		model.addAttribute("newClusterLink", links.advice(GivenAnswers.query(recommendation.given())));
 		model.addAttribute("editLink", GivenAnswers.wizardLink(draft.parameters()));

@@ -5,6 +5,7 @@ import java.util.function.UnaryOperator;
 
 import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.web.files.Downloads;
 import dev.pghaadvisor.web.files.MainConfig;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.HostTable;
@@ -24,7 +25,10 @@ public class HostsPage {
 
 	private final AdvicePage advice;
 
-	HostsPage(AdvicePage advice) {
+	private final Downloads downloads;
+
+	HostsPage(AdvicePage advice, Downloads downloads) {
+		this.downloads = downloads;
 		this.advice = advice;
 	}
 
@@ -65,7 +69,9 @@ public class HostsPage {
 		}
 		model.addAttribute("form", form(draft, plan, submitted));
 		model.addAttribute("configs", draft.errors().isEmpty() ? MainConfig.of(plan) : List.of());
-		model.addAttribute("smallZip", SmallZip.of(draft.recommendation()));
+		SmallZip small = SmallZip.of(draft.recommendation());
+		model.addAttribute("smallZip", small);
+		model.addAttribute("zips", this.downloads.choices(draft.recommendation(), small));
 		model.addAttribute("platform", plan.shape().platform());
 		return "hosts";
 	}

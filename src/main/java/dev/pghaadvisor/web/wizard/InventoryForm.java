@@ -22,6 +22,7 @@ import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.report.Drawing;
+import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.web.input.FormField;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.HostRow;
@@ -40,8 +41,8 @@ import org.springframework.util.MultiValueMap;
  * @param built the entry point and, for a running cluster, its size
  */
 record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts, List<HostFields> standby,
-		List<QuestionView> questions, List<String> general, Map<String, String> built, HostSheet sheet,
-		Drawing drawing) {
+		List<QuestionView> questions, List<String> general, Map<String, String> built, Map<String, String> unused,
+		HostSheet sheet, Drawing drawing) {
 
 	/**
 	 * Questions that decide which addresses the form needs, so users can change them in
@@ -77,9 +78,10 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 							(field == InventoryFields.HOST_SSH_PORT) ? "22" : ""))
 					.toList());
 		groups.put("REPORT",
-				List.of(reader.field("madeFor", "For", "The person or group making the decision."),
-						reader.field("madeBy", "By", "The person proposing the design."),
-						reader.field("purpose", "Purpose", "The application or system that needs the cluster.")));
+				new Sharing(typed).header()
+					.stream()
+					.map((field) -> reader.field(field.name(), field.label(), field.hint()))
+					.toList());
 		Map<String, String> built = new LinkedHashMap<>(typed.toSingleValueMap());
 		built.keySet().retainAll(Built.FIELDS);
 		built.putIfAbsent("entry", plan.shape().entry().id());
@@ -94,8 +96,8 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 				default -> loaded || one.prompt().isAt(Prompt.Place.HOSTS);
 			})
 			.toList();
-		return new InventoryForm(groups, hosts, standby, questions, reader.rest(), built, sheet,
-				SheetDrawing.of(sheet, Shape.of(plan.advice())));
+		return new InventoryForm(groups, hosts, standby, questions, reader.rest(), built, unused(plan, sheet, errors),
+				sheet, SheetDrawing.of(sheet, Shape.of(plan.advice())));
 	}
 
 	/**
@@ -148,6 +150,23 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 			.orElse(field.group().name());
 	}
 
+	/**
+	 * Typed values that these answers have no use for, such as a VIP. The form keeps them
+	 * for when the answers change back.
+	 */
+	private static Map<String, String> unused(ClusterPlan plan, HostSheet sheet, List<InputError> errors) {
+		Map<String, String> unused = new LinkedHashMap<>();
+		for (InventoryField<?> field : InventoryFields.ofCluster()) {
+			String typed = sheet.text(field.id());
+			// The user couldn't correct a hidden value.
+			boolean valid = errors.stream().noneMatch((error) -> error.field().startsWith(field.id()));
+			if (!typed.isBlank() && valid && !isAsked(field, plan, sheet) && !plan.record().containsKey(field.id())) {
+				unused.put(field.id(), Printable.seen(typed));
+			}
+		}
+		return unused;
+	}
+
 	public List<FormField> group(String name) {
 		return this.groups.getOrDefault(name, List.of());
 	}
@@ -188,11 +207,6 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	 */
 	public boolean unfolded() {
 		return FOLDED.stream().anyMatch(this::uses);
-	}
-
-	/** Returns whether a section has an error. */
-	public boolean fails(String name) {
-		return group(name).stream().anyMatch((field) -> !field.error().isEmpty());
 	}
 
 	/** Number of invalid entries. */

@@ -161,7 +161,6 @@ class QuestionsController {
 	private Resume fill(Draft draft, String step, Model model) {
 		Resume resume = new Resume(ROUTE, link(draft.given(), step, draft.assumptions()), draft);
 		this.page.fill(resume, Recommendation::withoutAlternatives, model);
-		model.addAttribute("summary", draft.recommendation().summary());
 		return resume;
 	}
 

@@ -6,6 +6,7 @@ import java.util.function.UnaryOperator;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Questionnaire;
+import dev.pghaadvisor.report.change.Consequence;
 import dev.pghaadvisor.web.input.AssumptionForm;
 import dev.pghaadvisor.web.input.CarriedOver;
 import dev.pghaadvisor.web.input.Draft;
@@ -83,6 +84,11 @@ class WizardController {
 	String adviceAgain(@RequestParam MultiValueMap<String, String> typed, Model model, HttpServletResponse response) {
 		remember(response);
 		Draft draft = this.drafts.ofForm(typed);
+		this.drafts.beforeOffer(typed).ifPresent((before) -> {
+			model.addAttribute("taken",
+					Consequence.of(before.recommendation().evaluation(), draft.recommendation().evaluation()));
+			model.addAttribute("undo", before.fields());
+		});
 		boolean resumed = typed.containsKey(Resume.FIELD);
 		if (!resumed && this.hosts.needsLook(draft)) {
 			return this.hosts.show(draft, model);

@@ -92,7 +92,7 @@ class SmallZipRoutesTests {
 		String request = "{\"answers\": {\"hosts\": \"two\"}}";
 		assertThat(post("/api/v1/bundle.zip?files=configs", request)).hasStatus(422)
 			.bodyText()
-			.contains("need the full bundle");
+			.contains("need the Ansible zip");
 		assertThat(this.mvc.get().uri("/advice/bundle.zip?hosts=two&files=configs")).hasStatus(404);
 		assertThat(this.mvc.get().uri("/r/" + created(request).path("token").asString() + "/bundle.zip?files=configs"))
 			.hasStatus(404);
@@ -104,7 +104,7 @@ class SmallZipRoutesTests {
 				"configs"))
 			.hasStatus(400)
 			.bodyText()
-			.contains("Only the full bundle can keep", "name=\"keptHost\" value=\"pg1\"");
+			.contains("Only the Ansible zip can keep", "name=\"keptHost\" value=\"pg1\"");
 	}
 
 	@Test

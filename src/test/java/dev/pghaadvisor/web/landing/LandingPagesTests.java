@@ -31,12 +31,13 @@ class LandingPagesTests {
 	private MockMvcTester mvc;
 
 	@Test
-	void saysWhatTheAdvisorDoesBeforeTheDesignsThePresetsAndTheReplay() {
+	void saysWhatTheAdvisorDoesBeforeTheDesignsAndLeavesTheReplayToTheEvidence() {
 		assertThat(this.mvc.get().uri("/")).bodyText()
 			.containsSubsequence("<h1>Plan a PostgreSQL cluster", "Start with the questions", "id=\"simple\"",
-					"class=\"drawing\"", "id=\"full\"", "Reads: port 5001", "id=\"presets\"", "class=\"replay\"",
-					"Keepalived alone", "with the VIP on the leader", "still waiting", "still waiting", "schematic")
-			.doesNotContain("connection pool");
+					"class=\"drawing\"", "id=\"full\"", "Reads: port 5001", "/evidence#replay", "id=\"presets\"");
+		assertThat(this.mvc.get().uri("/evidence")).bodyText()
+			.containsSubsequence("HAProxy doesn’t make a failover faster", "class=\"replay\"", "Keepalived alone",
+					"with the VIP on the leader", "still waiting", "still waiting", "schematic", "<table");
 		assertThat(this.mvc.get().uri("/evidence")).bodyText()
 			.contains("id=\"designs\"", "Debian 13</span> <b class=\"proven\">proven</b>")
 			.containsPattern("Ubuntu[^<]*</span> <b>not tried");
@@ -48,7 +49,7 @@ class LandingPagesTests {
 			"failure=power-loss&setup=own-hosts, Writes resume about as fast, only hangs without HAProxy",
 			"failure=typo&setup=typo, Writes resume about as fast, hangs in both designs" })
 	void theReplayEndsWithTheChosenFailuresConclusion(String query, String writes, String hanging) {
-		assertThat(this.mvc.get().uri("/?" + query)).bodyText()
+		assertThat(this.mvc.get().uri("/evidence?" + query)).bodyText()
 			.containsSubsequence(writes, "a running query waits", hanging);
 	}
 

@@ -31,11 +31,11 @@ class LanguagePagesTests {
 	@Test
 	void usesTheBrowserLanguageUntilTheUserChoosesAnother() {
 		assertThat(this.mvc.get().uri("/advice").header(HttpHeaders.ACCEPT_LANGUAGE, "de")).bodyText()
-			.contains("Bauen Sie das vollständige Design: 3 Hosts", "lang=\"en\"", ">English</a>");
+			.contains("Wir empfehlen das vollständige Design", "lang=\"en\"", ">English</a>");
 		assertThat(this.mvc.get()
 			.uri("/advice")
 			.header(HttpHeaders.ACCEPT_LANGUAGE, "de")
-			.cookie(new Cookie("language", "en"))).bodyText().contains("Build the full design: 3 hosts");
+			.cookie(new Cookie("language", "en"))).bodyText().contains("We recommend the full design");
 	}
 
 	@ParameterizedTest

@@ -10,12 +10,6 @@ import java.util.regex.Pattern;
 /** Finds wording that a native speaker would not use and suggests replacements. */
 final class PlainEnglish {
 
-	/**
-	 * The maximum number of words in a sentence. Most sentences should have about 20
-	 * words.
-	 */
-	private static final int LONGEST = 30;
-
 	private static final Pattern SENTENCE_BOUNDARY = Pattern.compile("(?<=[.?!][”)]?)\\s+(?=[\\p{L}\\d“(])");
 
 	private static final Map<Pattern, String> INSTEAD = new LinkedHashMap<>();
@@ -61,11 +55,9 @@ final class PlainEnglish {
 		return List.of(SENTENCE_BOUNDARY.split(text.strip()));
 	}
 
-	/** Returns the sentences that are too long or contain a semicolon. */
+	/** Returns the sentences that contain a semicolon. */
 	static List<String> crowded(String text) {
-		return sentences(text).stream()
-			.filter((sentence) -> sentence.contains(";") || sentence.split("\\s+").length > LONGEST)
-			.toList();
+		return sentences(text).stream().filter((sentence) -> sentence.contains(";")).toList();
 	}
 
 	/** Returns each flagged word and the sentence that contains it. */

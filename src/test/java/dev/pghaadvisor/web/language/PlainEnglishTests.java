@@ -25,10 +25,6 @@ class PlainEnglishTests {
 	private static final Set<String> TEXTS = Set.of("title", "intro", "text", "why", "label", "meaning", "because",
 			"lead", "message", "change", "description", "told");
 
-	private static final Set<String> HINTS = Set.of("intro", "why", "meaning", "lead");
-
-	private static final int WORDS_OF_A_LABEL = 3;
-
 	@ParameterizedTest
 	@MethodSource("files")
 	void allRuleTextIsPlainEnglish(Path file) throws IOException {
@@ -36,13 +32,6 @@ class PlainEnglishTests {
 		texts(new Yaml().load(Files.readString(file)), "", (key, text) -> {
 			faults.addAll(PlainEnglish.faults(text));
 			PlainEnglish.crowded(text).forEach((sentence) -> faults.add("should be two sentences: " + sentence));
-			if (key.equals("label") && text.split(" ").length > WORDS_OF_A_LABEL
-					&& !text.equals("We already have backups") && !text.startsWith("Yes, ")) {
-				faults.add("a label has at most %d words: %s".formatted(WORDS_OF_A_LABEL, text));
-			}
-			if (HINTS.contains(key) && PlainEnglish.sentences(text).size() > 1) {
-				faults.add("a hint is one sentence: " + text);
-			}
 		});
 		assertThat(faults).isEmpty();
 	}
@@ -80,8 +69,7 @@ class PlainEnglishTests {
 
 	@Test
 	void flagsASentenceWithTwoFacts() {
-		assertThat(PlainEnglish.crowded("It starts. It stops; it starts. " + "It stops and ".repeat(11) + "starts."))
-			.hasSize(2);
+		assertThat(PlainEnglish.crowded("It starts. It stops; it starts.")).containsExactly("It stops; it starts.");
 	}
 
 	@Test

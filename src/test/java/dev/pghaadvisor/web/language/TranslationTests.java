@@ -6,13 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
@@ -163,6 +166,7 @@ class TranslationTests {
 			.questions()
 			.forEach((question) -> question.options()
 				.forEach((option) -> pages.add(advice(Map.of(question.id(), option.id())))));
+		pages.addAll(seededAdvice());
 		pages.addAll(pages.stream()
 			.filter((page) -> page.startsWith("/advice?"))
 			.map((page) -> page.replace("?", "/details?"))
@@ -171,6 +175,26 @@ class TranslationTests {
 				"/advice/hosts?network=aws&existing-data=not-sure&extensions=preloaded", "/advice/hosts?hosts=two",
 				"/advice?derive=all&existing-data=same&hosts=two", "/advice/hosts?derive=all&existing-data=same",
 				"/advice/demo?pooler=session", "/compare?a=hosts%3Done&b=derive%3Dall%26sites%3Dtwo"));
+		return pages;
+	}
+
+	/**
+	 * The wizard derives answers, and some sentences only appear when several answers
+	 * meet.
+	 */
+	private List<String> seededAdvice() {
+		Random random = new Random(Long.getLong("advisor.translation.seed", 1));
+		List<String> pages = new ArrayList<>(List.of(advice(Map.of("derive", "all", "hosts", "two")),
+				advice(Map.of("derive", "all", "sites", "two"))));
+		while (pages.size() < 150) {
+			Map<String, String> answers = new HashMap<>(Map.of("derive", "all"));
+			for (Question question : this.advisor.questionnaire().questions()) {
+				if (random.nextInt(4) == 0) {
+					answers.put(question.id(), question.options().get(random.nextInt(question.options().size())).id());
+				}
+			}
+			pages.add(advice(answers));
+		}
 		return pages;
 	}
 

@@ -150,12 +150,12 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void theTitleShowsTheClusterTheDesignAndItsHosts() {
+	void theTitleShowsTheClusterAndTheVerdict() {
 		String path = Forms.create(this.mvc, "addresses", "with", "cluster", "orders")
 			.getResponse()
 			.getHeader(HttpHeaders.LOCATION);
 		assertThat(this.mvc.get().uri(path)).bodyText()
-			.containsPattern("<title>orders: Build the \\w+ design: \\d hosts");
+			.containsPattern("<title>orders: We recommend the full design, with HAProxy");
 	}
 
 	@Test
@@ -190,7 +190,7 @@ class ReportPagesTests {
 			.exchange();
 		assertThat(again).hasStatusOk()
 			.bodyText()
-			.contains("name=\"cluster\" value=\"orders\"", "Build the simple design: 3 hosts");
+			.contains("name=\"cluster\" value=\"orders\"", "We recommend the simple design");
 	}
 
 	@Test
@@ -289,7 +289,8 @@ class ReportPagesTests {
 		fields.addAll(List.of("deriveAgain", again.get("carriedOver").toString()));
 		assertThat(Forms.post(this.mvc, "/advice", fields.toArray(String[]::new))).hasStatusOk()
 			.bodyText()
-			.doesNotContain("name=\"rto\"", "name=\"applicationCidrs\"");
+			.containsSubsequence("name=\"rto\"", "id=\"undo\"")
+			.doesNotContainPattern("(?s)id=\"undo\".*name=\"(rto|applicationCidrs)\"");
 	}
 
 	private long reports() {
@@ -302,7 +303,7 @@ class ReportPagesTests {
 			.getResponse()
 			.getHeader(HttpHeaders.LOCATION);
 		assertThat(this.mvc.get().uri(path)).bodyText()
-			.contains("<title>Build the ", "data-report>High availability for PostgreSQL</h1>")
+			.contains("<title>We recommend the ", "data-report>High availability for PostgreSQL</h1>")
 			.doesNotContain("orders");
 	}
 

@@ -34,7 +34,7 @@ class AdvicePageTests {
 	void eachSuggestedChangeLinksToItsAdviceAndEachReasonToItsRule() {
 		assertThat(this.mvc.get().uri("/advice?criticality=internal")).bodyText()
 			.containsPattern(
-					"href=\"/advice\\?[a-z=&;0-9.-]*criticality=internal[^\"]*\"[^>]*>you read from replicas</a>");
+					"value=\"/advice\\?[a-z=&;0-9.-]*criticality=internal[^\"]*\"[^>]*>you read from replicas</button>");
 		assertThat(this.mvc.get().uri("/advice/details?criticality=internal")).bodyText()
 			.contains("href=\"/rules?criticality=internal#internal-favours-simple\"");
 	}
@@ -42,9 +42,9 @@ class AdvicePageTests {
 	@Test
 	void flagsASuggestedChangeThatMissesARequirement() {
 		String address = "/advice?availability=99.99&read-scaling=now&rpo=zero&rto=45s";
-		assertThat(this.mvc.get().uri(address)).bodyText().contains("can list several hosts</a>.");
+		assertThat(this.mvc.get().uri(address)).bodyText().contains("can list several hosts</button></span>");
 		assertThat(this.mvc.get().uri(address + "&drivers=single-host")).bodyText()
-			.contains("run a load balancer</a> <small>(misses a requirement)</small>.");
+			.contains("run a load balancer</button> <small>(misses a requirement)</small>");
 	}
 
 	@Test
@@ -65,9 +65,10 @@ class AdvicePageTests {
 	@Test
 	void offersTheSmallZipAndSaysWhatItLacks() {
 		assertThat(this.mvc.get().uri("/advice/hosts?sites=two&derive=all")).bodyText()
-			.containsSubsequence("zip-configs\"", "id=\"small-zip\"", "The files have no standby for another site.");
+			.containsSubsequence("zip-configs\"", "id=\"about-zip-configs\"",
+					"The files have no standby for another site.");
 		assertThat(this.mvc.get().uri("/advice/hosts?hosts=two")).bodyText()
-			.contains("Two servers need the full bundle.")
+			.contains("Two servers need the Ansible zip.")
 			.doesNotContain("zip-configs");
 	}
 
@@ -99,9 +100,9 @@ class AdvicePageTests {
 
 	@Test
 	void customAssumptionsChangeTheTotalAndStayInTheUrl() {
-		assertThat(this.mvc.get().uri("/advice")).bodyText()
+		assertThat(this.mvc.get().uri("/advice/details")).bodyText()
 			.contains("Change the assumptions", "These assumptions cover failure rates")
-			.containsPattern("with \\d+[.]\\d min to spare")
+			.containsPattern("with \\d+[.]\\d\u00a0min to spare")
 			.doesNotContain("Restore the defaults", "<details open=\"open\">", "assume-crash=");
 		assertThat(this.mvc.get().uri("/advice?assume-mistake-minutes=1200")).hasStatusOk()
 			.bodyText()
@@ -158,8 +159,8 @@ class AdvicePageTests {
 		MvcTestResult page = this.mvc.get().uri("/advice?derive=all").exchange();
 		assertThat(page.getResponse().getContentAsByteArray().length).isLessThan(55_000);
 		MvcTestResult details = this.mvc.get().uri("/advice/details?derive=all").exchange();
+		assertThat(page).bodyText().contains("href=\"/advice/details?derive=all\"").doesNotContain("class=\"tabs\"");
 		for (String anchor : List.of("failures", "sizes", "ports", "settings", "answers")) {
-			assertThat(page).bodyText().contains("id=\"" + anchor + "\"", "/advice/details?derive=all#" + anchor);
 			assertThat(details).bodyText().contains("id=\"" + anchor + "\"");
 		}
 	}
@@ -167,7 +168,7 @@ class AdvicePageTests {
 	@Test
 	void typedHostsReachTheDetailsAndReturnByPost() {
 		assertThat(withHosts("/advice")).bodyText()
-			.contains("formaction=\"/advice/details#settings\"")
+			.contains("formaction=\"/advice/details#connect\"")
 			.doesNotContain("href=\"/advice/details");
 		assertThat(withHosts("/advice/details")).hasStatusOk()
 			.bodyText()
@@ -194,7 +195,7 @@ class AdvicePageTests {
 	@Test
 	void aRecordingStandsBesideItsForecast() {
 		assertThat(this.mvc.get().uri("/advice?derive=all")).bodyText()
-			.containsPattern("A planned switchover</th>\\s*(<td>\\d+ s</td>\\s*){2}<td>\\d+[.]\\d");
+			.containsPattern("A planned switchover</th>\\s*(<td>\\d+\u00a0s</td>\\s*){2}<td>\\d+[.]\\d");
 		assertThat(this.mvc.get().uri("/advice/details?derive=all")).bodyText()
 			.doesNotContainPattern("(?i)pgBackRest [^<]*</li>(<li>[^<]*</li>)*<li>These runs had no pooler, backups");
 	}
@@ -207,13 +208,13 @@ class AdvicePageTests {
 			.contains("Meets 6 of 6")
 			.doesNotContain("Missed");
 		assertThat(this.mvc.get().uri("/advice?derive=all&assume-disk-full=2")).bodyText()
-			.containsPattern("<a class=\"fix\" href=\"[^\"]*assume-disk-full=2\"");
+			.containsPattern("name=\"instead\" value=\"[^\"]*assume-disk-full=2\"");
 	}
 
 	@Test
 	void labelsTheDefaultsOfEarlierReleases() {
 		assertThat(this.mvc.get().uri("/advice")).bodyText()
-			.containsPattern("id=\"earlier-defaults\".*href=\"/advice[?]derive=all\"");
+			.containsPattern("id=\"earlier-defaults\".*value=\"/advice[?]derive=all\"");
 		assertThat(this.mvc.get().uri("/advice?derive=all")).bodyText().doesNotContain("earlier-defaults");
 	}
 

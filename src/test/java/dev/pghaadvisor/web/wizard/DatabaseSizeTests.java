@@ -26,15 +26,15 @@ class DatabaseSizeTests {
 		assertThat(this.mvc.get().uri("/advice").param("derive", "all").param("databaseSizeGb", " 1,5 TB"))
 			.hasRedirectedUrl("/advice?derive=all&databaseSizeGb=1536");
 		assertThat(this.mvc.get().uri("/advice?derive=all&databaseSizeGb=1536")).bodyText()
-			.contains("3072 GB for data", "name=\"databaseSizeGb\" value=\"1536\"")
-			.containsPattern("class=\"fix\" href=\"[^\"]*&amp;databaseSizeGb=1536");
+			.contains("3072\u00a0GB for data", "name=\"databaseSizeGb\" value=\"1536\"")
+			.containsPattern("name=\"instead\" value=\"[^\"]*&amp;databaseSizeGb=1536");
 		String report = Forms.create(this.mvc, "derive", "all", "databaseSizeGb", "1536")
 			.getResponse()
 			.getHeader("Location");
 		assertThat(this.mvc.get().uri(report)).bodyText()
-			.contains("for your 1536 GB of data")
-			.containsPattern("href=\"/advisor[?][^\"]*databaseSizeGb=1536");
-		assertThat(this.mvc.get().uri(report + "/details")).bodyText().contains("You entered 1536 GB.");
+			.contains("for your 1536\u00a0GB of data")
+			.containsSubsequence("formaction=\"/advisor\"", "name=\"databaseSizeGb\" value=\"1536\"");
+		assertThat(this.mvc.get().uri(report + "/details")).bodyText().contains("You entered 1536\u00a0GB.");
 	}
 
 	@Test

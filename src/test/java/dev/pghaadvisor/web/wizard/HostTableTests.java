@@ -150,7 +150,7 @@ class HostTableTests {
 			.exchange();
 		assertThat(update).hasHeader("HX-Replace-Url", "/advisor?rto=30s")
 			.bodyText()
-			.contains("4 hosts", ">vm4<", "“30 seconds” instead of")
+			.contains("Your hosts get", ">vm4<", "“30 seconds” leaves")
 			.doesNotContain("<html", "→ 4 hosts");
 	}
 

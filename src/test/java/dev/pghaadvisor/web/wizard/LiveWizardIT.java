@@ -30,19 +30,16 @@ class LiveWizardIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate(SIMPLE_SO_FAR);
 		page.evaluate("() => window.sameDocument = true");
-		assertThat(changed(page)).containsText("Simple, 3 hosts");
+		assertThat(changed(page)).containsText("simple design, without HAProxy");
 		page.locator("#read-scaling-now").click();
-		assertThat(changed(page)).containsText("Full, 3 hosts");
-		assertThat(changed(page)).containsText(
-				"Will you read from replicas? “Now” instead of “No” led to the full design instead of the simple one. "
-						+ "HAProxy is added worst-case write outage");
+		assertThat(changed(page)).containsText("full design, with HAProxy");
+		assertThat(changed(page)).containsText("“Now” leads to the full design and changes the longest failover");
 		assertThat(page.locator("#result")).containsText("full design");
 		assertThat(page.locator("#result .tiles .value")).hasCount(3);
-		assertThat(page.locator("#result")).containsText("New reason: To read from replicas");
 		assertThat(page.evaluate("() => window.sameDocument")).isEqualTo(true);
 		assertThat(page.evaluate("() => document.activeElement.id")).isEqualTo("read-scaling-now");
 		page.locator("#drivers-single-host").click();
-		assertThat(changed(page)).containsText("“One host” instead of “Unknown” changed nothing.");
+		assertThat(changed(page)).containsText("“One host” leaves the cluster as it is.");
 		assertThat(page.url()).endsWith(
 				"/advisor?step=read-scaling&criticality=internal&read-scaling=now&drivers=single-host&failover-errors=tolerated");
 	}
@@ -70,7 +67,7 @@ class LiveWizardIT extends BrowserTest {
 		for (String elsewhere : List.of("Rules", "Evidence")) {
 			page.locator("#criticality-revenue").click();
 			page.locator("header nav, footer").getByText(elsewhere).click();
-			page.locator("header nav").getByText("Questions").click();
+			page.locator("header nav").getByText("Plan a cluster").click();
 			page.waitForLoadState();
 			assertThat(page.locator("#criticality-revenue")).isChecked();
 			page.locator("#criticality-business").click();
@@ -83,7 +80,7 @@ class LiveWizardIT extends BrowserTest {
 		page.navigate(SIMPLE_SO_FAR);
 		page.evaluate("() => document.querySelector('#changed').kept = true");
 		page.locator("#read-scaling-now").click();
-		assertThat(changed(page)).containsText("Full");
+		assertThat(changed(page)).containsText("full design");
 		assertThat(page.evaluate("() => document.querySelector('#changed').kept"))
 			.as("screen readers don't announce a live region that was replaced")
 			.isEqualTo(true);
@@ -101,9 +98,9 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(page.evaluate("history.length")).isEqualTo(entries);
 		page.reload();
 		assertThat(page.locator("#read-scaling-now")).isChecked();
-		assertThat(changed(page)).containsText("Full, 3 hosts");
+		assertThat(changed(page)).containsText("full design, with HAProxy");
 		answer(page, "read-scaling-none");
-		assertThat(changed(page)).containsText("led to the simple design instead of the full one");
+		assertThat(changed(page)).containsText("leads to the simple design");
 	}
 
 	@Test
@@ -125,7 +122,7 @@ class LiveWizardIT extends BrowserTest {
 		Page other = open(desktop().setJavaScriptEnabled(false));
 		other.navigate(page.url());
 		assertThat(other.locator("#routing-advanced")).isChecked();
-		assertThat(changed(other)).containsText("Full, 3 hosts");
+		assertThat(changed(other)).containsText("full design, with HAProxy");
 	}
 
 	@Test
@@ -139,7 +136,7 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(page.locator("#now-without-standby")).isVisible();
 		assertThat(page.locator("#suggested-backups")).hasText("Suggested: No backups");
 		assertThat(page.locator("#now-rto")).hasText("An hour from what an outage costs");
-		assertThat(changed(page)).containsText("How critical is the database?");
+		assertThat(changed(page)).containsText("“Lab or test”");
 
 		page.locator("#now-rto").click();
 		answer(page, "rto-30s");
@@ -156,10 +153,10 @@ class LiveWizardIT extends BrowserTest {
 		page.locator("#read-scaling-none").focus();
 		page.keyboard().press("ArrowDown");
 		page.keyboard().press("ArrowDown");
-		assertThat(changed(page)).containsText("“Now” instead of “No”");
+		assertThat(changed(page)).containsText("“Now”");
 		assertThat(page.evaluate("() => document.activeElement.id")).isEqualTo("read-scaling-now");
 		page.keyboard().press("ArrowUp");
-		assertThat(changed(page)).containsText("“Planned” instead of “Now”");
+		assertThat(changed(page)).containsText("“Planned”");
 		assertThat(page.evaluate("() => document.activeElement.id")).isEqualTo("read-scaling-planned");
 		page.keyboard().press("Enter");
 		page.waitForURL("**/advice?*");
@@ -179,13 +176,13 @@ class LiveWizardIT extends BrowserTest {
 		page.locator("#routing-advanced").click();
 		page.waitForCondition(() -> held.size() == 2);
 		held.get(1).resume();
-		assertThat(changed(page)).containsText("Full, 3 hosts");
+		assertThat(changed(page)).containsText("full design, with HAProxy");
 		page.unroute("**/advisor?*read-scaling=now*");
 		answer(page, "read-scaling-none");
 		answer(page, "routing-none");
 		held.get(0).resume();
 		page.waitForTimeout(300);
-		assertThat(changed(page)).containsText("Simple, 3 hosts");
+		assertThat(changed(page)).containsText("simple design, without HAProxy");
 		assertThat(page.url()).doesNotContain("routing", "read-scaling=");
 	}
 
@@ -209,11 +206,11 @@ class LiveWizardIT extends BrowserTest {
 		page.locator("#read-scaling-now").click();
 		assertThat(page.locator(".trouble").getByText(message)).isVisible();
 		assertThat(page.locator("#read-scaling-now")).isChecked();
-		assertThat(changed(page)).containsText("Simple, 3 hosts");
+		assertThat(changed(page)).containsText("simple design, without HAProxy");
 		assertThat(page.locator("body")).not().containsText("broken");
 		page.unroute("**/advisor?*read-scaling=now*");
 		page.locator("#retry").click();
-		assertThat(changed(page)).containsText("Full, 3 hosts");
+		assertThat(changed(page)).containsText("full design, with HAProxy");
 		assertThat(page.locator(".trouble p:visible, .trouble button:visible")).hasCount(0);
 	}
 
@@ -222,11 +219,11 @@ class LiveWizardIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/advisor?step=environment");
 		answer(page, "platform-kubernetes");
-		assertThat(changed(page)).containsText("No design fits");
-		assertThat(changed(page)).containsText("ruled out every design");
+		assertThat(changed(page)).containsText("CloudNativePG");
+		assertThat(changed(page)).containsText("rules out every design");
 		assertThat(page.locator("#result")).containsText("Use CloudNativePG");
 		answer(page, "platform-debian-13");
-		assertThat(changed(page)).containsText("made the full design possible, with 3 hosts.");
+		assertThat(changed(page)).containsText("leads to the full design.");
 	}
 
 	@Test
@@ -237,7 +234,7 @@ class LiveWizardIT extends BrowserTest {
 		page.locator("#read-scaling-now").check();
 		page.getByText("Update the recommendation").click();
 		assertThat(page.locator("#read-scaling-now")).isChecked();
-		assertThat(changed(page)).containsText("Full, 3 hosts");
+		assertThat(changed(page)).containsText("full design, with HAProxy");
 		assertThat(page.locator("#result")).containsText("full design");
 		page.locator("#routing-pooling").check();
 		page.getByText("Main questions").click();

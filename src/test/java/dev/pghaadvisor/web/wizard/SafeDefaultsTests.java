@@ -80,7 +80,7 @@ class SafeDefaultsTests {
 				.getResponse()
 				.getHeader(HttpHeaders.LOCATION)))
 			.bodyText()
-			.contains("Internal tool</span>", "Outages under an hour*</span>", "* We assumed this answer.");
+			.contains("Internal tool</span>", "Outages under an hour*</span>", "* Default answer");
 		Answers wizard = Answers.of(this.advisor.questionnaire(), Map.of("derive", "all"));
 		assertThat(this.advisor.ruleBook()
 			.rules()
@@ -112,7 +112,7 @@ class SafeDefaultsTests {
 	@Test
 	void aPageItsFormAndItsFilesUseTheSameHardware() {
 		assertThat(this.mvc.get().uri("/advice?workload=large")).bodyText()
-			.contains("64 GB of RAM", "name=\"derive\" value=\"hardware\"");
+			.contains("64\u00a0GB of RAM", "name=\"derive\" value=\"hardware\"");
 		assertThat(this.mvc.get().uri("/advice/hosts?workload=large")).bodyText()
 			.contains("name=\"databaseMemoryGb\" value=\"\"")
 			.containsPattern("id=\"databaseMemoryGb-hint\".*Default: 64<")

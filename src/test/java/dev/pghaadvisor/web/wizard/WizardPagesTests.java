@@ -91,21 +91,21 @@ class WizardPagesTests {
 			.doesNotContainPattern("href=\"[^\"]*secret");
 		assertThat(this.mvc.get().uri("/advisor?step=read-scaling&read-scaling=now&" + built)).hasStatusOk()
 			.bodyText()
-			.contains("Keep the simple design: 3 hosts", "recommend the full design on 3 hosts",
+			.contains("Keep the simple design, without HAProxy", "recommend the full design on 3 hosts",
 					"<input type=\"hidden\" name=\"size\" value=\"simple-3\">")
 			.doesNotContain("were replaced");
 		assertThat(live("/advisor?step=sla&rto=30s&" + built, "https://a/advisor?step=sla&" + built))
 			.hasHeader("HX-Replace-Url", "/advisor?step=sla&rto=30s&" + built);
 		assertThat(this.mvc.get().uri("/advice?read-scaling=now&" + built)).hasStatusOk()
 			.bodyText()
-			.contains("Keep the simple design: 3 hosts",
-					"href=\"/advice?read-scaling=now\">View that recommendation</a>")
-			.containsOnlyOnce("<form id=\"hosts\"");
+			.contains("Keep the simple design, without HAProxy",
+					"value=\"/advice?read-scaling=now\" data-offer>View that recommendation</button>")
+			.containsOnlyOnce(" id=\"hosts\"");
 		assertThat(this.mvc.get().uri("/advice/raw/README.md?read-scaling=now&" + built)).hasStatusOk()
 			.bodyText()
 			.doesNotContain("HAProxy finds");
 		assertThat(this.mvc.get().uri("/advice?size=simple-4")).bodyText()
-			.contains("has an unknown size or entry point", "Build the full design");
+			.contains("has an unknown size or entry point", "We recommend the full design");
 	}
 
 	@Test
@@ -130,16 +130,15 @@ class WizardPagesTests {
 			.containsHeader("Content-Security-Policy");
 		assertThat(result.getResponse().getHeaders(HttpHeaders.VARY)).contains("HX-Request");
 		assertThat(result).bodyText()
-			.contains("id=\"changed\"", "Full, 3 hosts", "“Now” instead of “No”", "led to the full design",
-					"New reason: ")
+			.contains("id=\"changed\"", "the full design, with HAProxy", "“Now” leads to the full design")
 			.doesNotContain("<html", "<form", "<script", "id=\"result\"");
 	}
 
 	@Test
 	void thePanelShowsTheDrawingAndThreeFiguresInsteadOfFiles() {
 		assertThat(live("/advisor?step=sla&rto=30s", "https://advisor.example.org/advisor?step=sla")).bodyText()
-			.containsSubsequence("class=\"verdict\"", "class=\"drawing", "class=\"value\"", "class=\"value\"",
-					"class=\"value\"")
+			.containsSubsequence("class=\"verdict\"", "class=\"value\"", "class=\"value\"", "class=\"value\"",
+					"class=\"drawing")
 			.doesNotContain("<pre", "config.yml");
 	}
 
@@ -157,7 +156,7 @@ class WizardPagesTests {
 		assertThat(result).hasStatusOk()
 			.doesNotContainHeader("HX-Replace-Url")
 			.bodyText()
-			.contains("<html", "Full, 3 hosts")
+			.contains("<html", "the full design, with HAProxy")
 			.doesNotContain("class=\"asked\"");
 	}
 
@@ -176,7 +175,7 @@ class WizardPagesTests {
 	void ignoresAMalformedCurrentUrl(String shown) {
 		assertThat(live("/advisor?step=sla&rto=30s", shown)).hasStatusOk()
 			.bodyText()
-			.contains("Full, 3 hosts")
+			.contains("the full design, with HAProxy")
 			.doesNotContain("script>", "script&gt;", "javascript");
 	}
 
@@ -200,7 +199,7 @@ class WizardPagesTests {
 		String answers = "criticality=revenue&assume-crash=3";
 		String address = page + (page.endsWith("=") ? answers.replace("=", "%3D").replace("&", "%26") : answers);
 		assertThat(this.mvc.get().uri(URI.create(address)).accept(MediaType.TEXT_HTML)).bodyText()
-			.containsPattern("href=\"/advisor\\?criticality=revenue[^\"]*\"[^>]*>Questions</a>")
+			.containsPattern("href=\"/advisor\\?criticality=revenue[^\"]*\"[^>]*>Plan a cluster</a>")
 			.containsPattern("href=\"/rules\\?criticality=revenue[^\"]*\"[^>]*>Rules</a>")
 			.containsPattern("href=\"/evidence\\?criticality=revenue[^\"]*\"[^>]*>Evidence</a>");
 	}
@@ -210,12 +209,12 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void oneLinkTakesTheOtherDesignWhereItIsPossible() {
+	void oneButtonTakesTheOtherDesignWhereItIsPossible() {
 		assertThat(this.mvc.get().uri("/advice?derive=all")).bodyText()
-			.contains("Meets 6 of 6 requirements", "href=\"/advice?derive=all&amp;design=simple\"",
+			.contains("Meets 6 of 6 requirements", "value=\"/advice?derive=all&amp;design=simple\"",
 					"name=\"design\" value=\"recommended\"");
 		assertThat(this.mvc.get().uri("/advice?derive=all&design=simple")).bodyText()
-			.contains("Build the simple design", "name=\"design\" value=\"simple\"")
+			.contains("You chose the simple design", "name=\"design\" value=\"simple\"")
 			.doesNotContain("was ignored");
 		assertThat(this.mvc.get().uri("/advice/raw/answers.yaml?derive=all&design=simple")).bodyText()
 			.contains("size: simple-3");

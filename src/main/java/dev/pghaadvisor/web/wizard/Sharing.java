@@ -1,0 +1,39 @@
+package dev.pghaadvisor.web.wizard;
+
+import java.util.List;
+import java.util.Objects;
+
+import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.web.input.FormField;
+
+import org.springframework.util.MultiValueMap;
+
+/** The inputs of the Share dialog, with the values that the user typed. */
+record Sharing(MultiValueMap<String, String> typed) {
+
+	private static final String ADDRESSES = "addresses";
+
+	public List<FormField> header() {
+		return List.of(field("purpose", "Purpose", "The application or system that needs the cluster."),
+				field("madeFor", "For", "The person or group making the decision."),
+				field("madeBy", "By", "The person proposing the design."));
+	}
+
+	/**
+	 * Returns whether the report should have examples instead of the user's addresses.
+	 */
+	public boolean withheld() {
+		return "example".equals(this.typed.getFirst(ADDRESSES));
+	}
+
+	/** Returns whether the dialog has an input of this name. */
+	public boolean asks(String name) {
+		return name.equals(ADDRESSES) || header().stream().anyMatch((field) -> field.name().equals(name));
+	}
+
+	private FormField field(String name, String label, String hint) {
+		return new FormField(name, name, label, hint, Printable.seen(Objects.toString(this.typed.getFirst(name), "")),
+				"");
+	}
+
+}

@@ -1,0 +1,169 @@
+package dev.pghaadvisor.web;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+
+import dev.pghaadvisor.web.Journey.Move;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Mixes edits with the browser's own buttons. Back keeps typed input, and undoes offers.
+ */
+abstract class HistoryJourneys extends BrowserTest {
+
+	static final int SEED = Integer.getInteger("advisor.history.seed", 1);
+
+	private static final String SEVERAL_HOSTS = "[data-offer][value*='drivers=multi-host']";
+
+	private static final String HAPROXY = "hosts/vm1/etc/haproxy/haproxy.cfg";
+
+	/** A tab of a browser whose page cache is on. */
+	abstract Tab newTab();
+
+	@Test
+	void everyMoveKeepsTheDraft() throws IOException {
+		playShuffledMoves(newTab(), SEED);
+	}
+
+	void playShuffledMoves(Tab tab, int seed) throws IOException {
+		Random random = new Random(seed * 7919L);
+		Journey first = new Journey(tab, "10.1.0.");
+		List<Journey> tabs = new ArrayList<>(List.of(new Journey(tab.another(), "10.2.0."), first));
+		List<Move> moves = new ArrayList<>(List.of(Move.values()));
+		moves.addAll(List.of(Move.BACK, Move.BACK, Move.OTHER_TAB));
+		Collections.shuffle(moves, random);
+		// The shuffle alone doesn't always go back past an offer, or to a page that is
+		// out of date.
+		moves.addAll(0, List.of(Move.OFFER, Move.TYPE, Move.BACK, Move.BACK));
+		moves.addAll(List.of(Move.ANSWER, Move.TYPE, Move.BACK, Move.ANSWER, Move.FORWARD));
+		for (int done = 0; done < moves.size(); done++) {
+			if (moves.get(done) == Move.OTHER_TAB) {
+				Collections.reverse(tabs);
+			}
+			tabs.get(0).play(moves.get(done), random);
+			tabs.get(0).check(moves.subList(0, done + 1).toString());
+		}
+	}
+
+	@Test
+	void backKeepsTheHostsAndALaterAnswer() throws IOException {
+		Tab tab = newTab();
+		Journey journey = new Journey(tab, "10.5.0.");
+		tab.go("history.back()");
+		tab.follow("#get-files");
+		journey.answer("platform", "ubuntu-24");
+		tab.go("history.back()");
+
+		assertThat(tab.texts("#download").get(0)).contains("Ubuntu");
+		journey.check("after Back");
+	}
+
+	@Test
+	void backAndUndoRevertAnOfferAndForwardRepeatsIt() throws IOException {
+		Tab tab = newTab();
+		Journey journey = new Journey(tab, "10.6.0.");
+		tab.toStep(2);
+		tab.follow(SEVERAL_HOSTS);
+		tab.toStep(3);
+		journey.type("database", "shop");
+
+		tab.go("history.go(-2)");
+		journey.check("after Back");
+		assertThat(tab.zip("full")).containsKeys(HAPROXY, "hosts/vm1/etc/keepalived/keepalived.conf");
+		tab.go("history.forward()");
+		assertThat(tab.zip("full")).containsKey("answers.yaml").doesNotContainKey(HAPROXY);
+
+		tab.go("history.back()");
+		tab.follow(SEVERAL_HOSTS);
+		tab.follow("#undo");
+		journey.check("after Undo");
+		assertThat(tab.zip("full")).containsKey(HAPROXY);
+	}
+
+	@Test
+	void backKeepsAnAnswerThatReplacedAnOffer() {
+		Tab tab = newTab();
+		tab.open("/advice?derive=all");
+		tab.follow(SEVERAL_HOSTS);
+		tab.go("history.back()");
+		assertThat(tab.form()).doesNotContainKey("drivers");
+
+		tab.follow(SEVERAL_HOSTS);
+		tab.toStep(1);
+		tab.click("#drivers-single-host");
+		tab.go("history.go(-2)");
+		assertThat(tab.form()).containsEntry("drivers", "single-host");
+	}
+
+	@Test
+	void aLinkThatIsOpenedAfterADownloadHasItsOwnDraft() throws IOException {
+		Tab tab = newTab();
+		Journey journey = new Journey(tab, "10.7.0.");
+		tab.download("#zip-full");
+		tab.open("/advice?criticality=lab&derive=all");
+		assertThat(tab.form()).doesNotContainKey("vip");
+
+		tab.go("history.back()");
+		journey.check("after Back");
+	}
+
+	@Test
+	void aPresetInheritsNothingAndBackStillFindsTheDraft() throws IOException {
+		Tab tab = newTab();
+		Journey journey = new Journey(tab, "10.3.0.");
+		tab.follow("footer a[href^='/rules']");
+		tab.follow("header [accesskey=q]");
+		journey.check("after reading the rules");
+
+		tab.follow(".brand");
+		tab.follow("main a[href^='/advice?']");
+		tab.toStep(3);
+		assertThat(tab.form().toString()).doesNotContain("10.3.0.");
+		tab.go("history.go(-3)");
+		journey.check("after going back past the start page");
+	}
+
+	@Test
+	void everyWayOutOfAReportCarriesEverything() throws IOException {
+		Tab tab = newTab();
+		Journey journey = new Journey(tab, "10.8.0.");
+		journey.type("purpose", "Shop");
+		tab.follow("#create");
+		String report = tab.evaluate("location.pathname");
+		for (List<String> way : List.of(List.of("[data-topic=sla] th button"), List.of("#details a", "[accesskey=q]"),
+				List.of("footer a[href^='/api']", "[accesskey=q]"), List.of(SEVERAL_HOSTS, "#undo"))) {
+			tab.open("/advice?criticality=lab&derive=all");
+			tab.open(report);
+			way.forEach(tab::follow);
+			journey.check(way.toString());
+		}
+	}
+
+	@Test
+	void backLeavesAFormWithErrorsAndForwardShowsThemAgain() {
+		Tab tab = newTab();
+		new Journey(tab, "10.4.0.").type("vip", "10.4.");
+		tab.go("history.back()");
+		assertThat(tab.texts("#incomplete")).hasSize(1);
+
+		tab.go("history.forward()");
+		assertThat(tab.form()).containsEntry("vip", "10.4.");
+		assertThat(tab.texts("#vip-error")).hasSize(1);
+	}
+
+	@Test
+	void anUnchangedStepComesFromThePageCache() {
+		Tab tab = newTab();
+		tab.open("/advice?derive=all");
+		tab.follow("footer a[href^='/api']");
+		tab.go("history.back()");
+
+		assertThat(tab.usedCache()).isTrue();
+	}
+
+}

@@ -23,9 +23,6 @@ public record TextConversion(
 	private static final Pattern BEFORE_UNIT = Pattern.compile(" (?<=\\d )(?=%|(?:ms|s|min|h|[kKMGT]i?B|[MG]bit"
 			+ "|(?:second|minute|hour|day|week|month|year|core)s?|(?:Sekunde|Minute|Stunde|Woche)n?|(?:Tag|Monat|Jahr|Kern)(?:en?)?)\\b)");
 
-	/** Browsers would break "5–9 s" after its dash. */
-	private static final Pattern IN_RANGE = Pattern.compile("–(?=\\d)");
-
 	/**
 	 * All engines share one default dialect, so each gets its own. Otherwise, the last
 	 * conversion would apply to all.
@@ -52,11 +49,7 @@ public record TextConversion(
 		}
 		String text = this.render.apply(value, context);
 		boolean unbroken = Boolean.TRUE.equals(context.getVariable("unbroken"));
-		if (unbroken) {
-			text = BEFORE_UNIT.matcher(text).replaceAll("\u00a0");
-			text = IN_RANGE.matcher(text).replaceAll("–\u2060");
-		}
-		return type.cast(text);
+		return type.cast(unbroken ? BEFORE_UNIT.matcher(text).replaceAll("\u00a0") : text);
 	}
 
 }

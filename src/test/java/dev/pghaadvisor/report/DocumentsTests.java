@@ -72,7 +72,7 @@ class DocumentsTests {
 		assertThat(text(this.documents.html(WRITER.view(Recommendations.simple()))))
 			.contains("print-color-adjust: exact", "class=\"sheet rows topics\"")
 			.doesNotContain("class=\"replay\"", "In our tests")
-			.contains("<h1>High availability for PostgreSQL</h1>");
+			.contains(">High availability for PostgreSQL</h1>");
 	}
 
 	@Test

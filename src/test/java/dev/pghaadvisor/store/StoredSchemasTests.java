@@ -81,8 +81,7 @@ class StoredSchemasTests {
 	void schemaSixteenShowsItsOwnVerdictReasonsAndDrawing() {
 		ReportView view = stored("16").view();
 		String page = HtmlUtils.htmlUnescape(new String(this.writer.html(view), StandardCharsets.UTF_8));
-		// These two characters only prevent line breaks.
-		assertThat(page.replace("\u00a0", " ").replace("\u2060", "")).contains(view.opening().toString(),
+		assertThat(page.replace("\u00a0", " ")).contains(view.opening().toString(),
 				view.designReasons().topics().get(0).consequence(), view.drawing().backups().english());
 	}
 

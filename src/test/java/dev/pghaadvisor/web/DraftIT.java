@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Exhaustive
 class DraftIT extends BrowserTest {
 
-	private static final String CLUSTER = "#verdict, .answer .drawing, .answer .tiles, #requirements, .sheet";
+	private static final String CLUSTER = "#verdict, .answer .drawing, .answer .tiles, #requirements, section > .sheet";
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4 })

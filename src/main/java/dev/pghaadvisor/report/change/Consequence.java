@@ -8,6 +8,7 @@ import dev.pghaadvisor.advice.Evaluation;
 import dev.pghaadvisor.advice.Summary;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.questionnaire.Answer;
 import dev.pghaadvisor.questionnaire.AnswerSource;
@@ -55,7 +56,9 @@ public record Consequence(List<ChangedAnswer> answers, Message effect) {
 
 	/** Quotes what the user chose, even if the advisor built on another option. */
 	private static String label(Answers answers, String question) {
-		Answer own = answers.unadjusted(question);
+		// A typed size selects its range on the user's behalf.
+		Answer own = question.equals(DatabaseSize.CHOICE.id()) ? answers.answer(question)
+				: answers.unadjusted(question);
 		return (own.source() == AnswerSource.ASSUMED) ? "Not sure" : own.option().label();
 	}
 

@@ -21,7 +21,7 @@ class SupportPageTests {
 	private static final List<String> PLATFORMS = List.of("Debian 12", "Debian 13", "Debian 14", "Ubuntu");
 
 	/** These need no playbook, so config files are enough. */
-	private static final String WITHOUT_PLAYBOOKS = "Install .*|.* small zip|Fail over";
+	private static final String WITHOUT_PLAYBOOKS = "Install .*|.* script zip|Fail over";
 
 	@Test
 	void theTableShowsTheRecords() throws IOException {

@@ -33,7 +33,7 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(changed(page)).containsText("simple design, without HAProxy");
 		page.locator("#read-scaling-now").click();
 		assertThat(changed(page)).containsText("full design, with HAProxy");
-		assertThat(changed(page)).containsText("“Now” leads to the full design and changes the longest failover");
+		assertThat(changed(page)).containsText("“Now” leads to the full design and leaves one requirement unmet.");
 		assertThat(page.locator("#result")).containsText("full design");
 		assertThat(page.locator("#result .tiles .value")).hasCount(3);
 		assertThat(page.evaluate("() => window.sameDocument")).isEqualTo(true);
@@ -219,7 +219,7 @@ class LiveWizardIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/advisor?step=environment");
 		answer(page, "platform-kubernetes");
-		assertThat(changed(page)).containsText("CloudNativePG");
+		assertThat(changed(page)).containsText("Use a PostgreSQL operator");
 		assertThat(changed(page)).containsText("rules out every design");
 		assertThat(page.locator("#result")).containsText("Use CloudNativePG");
 		answer(page, "platform-debian-13");

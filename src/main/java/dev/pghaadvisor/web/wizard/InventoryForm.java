@@ -151,16 +151,21 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	}
 
 	/**
-	 * Typed values that these answers have no use for, such as a VIP. The form keeps them
+	 * What the user typed for a VIP that these answers have no use for. The form keeps it
 	 * for when the answers change back.
 	 */
 	private static Map<String, String> unused(ClusterPlan plan, HostSheet sheet, List<InputError> errors) {
 		Map<String, String> unused = new LinkedHashMap<>();
-		for (InventoryField<?> field : InventoryFields.ofCluster()) {
+		List<InventoryField<?>> fields = new ArrayList<>(
+				List.of(InventoryFields.VIP, InventoryFields.INTERFACE, InventoryFields.VIRTUAL_ROUTER_ID));
+		if (sheet.second().members().size() > 1) {
+			fields.add(InventoryFields.STANDBY_VIP);
+		}
+		for (InventoryField<?> field : fields) {
 			String typed = sheet.text(field.id());
 			// The user couldn't correct a hidden value.
 			boolean valid = errors.stream().noneMatch((error) -> error.field().startsWith(field.id()));
-			if (!typed.isBlank() && valid && !isAsked(field, plan, sheet) && !plan.record().containsKey(field.id())) {
+			if (!typed.isBlank() && valid && !isAsked(field, plan, sheet)) {
 				unused.put(field.id(), Printable.seen(typed));
 			}
 		}

@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 
+import com.google.gson.JsonObject;
+import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.PlaywrightException;
 import dev.pghaadvisor.support.Exhaustive;
@@ -32,20 +34,32 @@ class HistoryIT extends HistoryJourneys {
 
 		private final Page page;
 
+		private final CDPSession session;
+
 		private final List<String> requests = new ArrayList<>();
 
 		ChromiumTab(Page page) {
 			// Leaving the questions cancels their live request.
 			expectComplaint("htmx:");
 			this.page = page;
+			this.session = page.context().newCDPSession(page);
 			page.addInitScript(ON_EVERY_PAGE);
 			page.onRequest((request) -> this.requests.add(request.url()));
 		}
 
 		@Override
 		String evaluate(String expression) {
+			// Playwright's evaluate counts as a click. A loading page would then add a
+			// history entry instead of replacing its own.
+			JsonObject command = new JsonObject();
+			command.addProperty("expression", expression);
+			command.addProperty("awaitPromise", true);
 			try {
-				return (String) this.page.evaluate(expression);
+				JsonObject reply = this.session.send("Runtime.evaluate", command);
+				if (reply.has("exceptionDetails")) {
+					throw new IllegalStateException(expression + " failed: " + reply);
+				}
+				return reply.getAsJsonObject("result").get("value").getAsString();
 			}
 			catch (PlaywrightException ex) {
 				throw new IllegalStateException(ex);

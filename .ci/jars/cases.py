@@ -88,12 +88,26 @@ def inventory(dice: random.Random) -> dict[str, object]:
     return fields
 
 
+def with_hosts(told: list[Answers]) -> Iterator[Request]:
+    """Without a version, `derive` and `design` decide which release's cluster the hosts get."""
+    dice = random.Random(2)
+    derives = [{}, *({"derive": derive} for derive in ["none", "hardware", "all"])]
+    designs = [{}, *({"design": design} for design in ["simple", "full", "recommended"])]
+    for derive, design, count in itertools.product(derives, designs, [3, 5, 6, 8]):
+        hosts = [{"name": f"db{number}", "address": f"10.8.0.{number + 11}"} for number in range(count)]
+        fields = {"hosts": hosts, "vip": "10.8.0.100/24", "backupHostAddress": "10.8.0.90", **design}
+        for answers in [{}, {"rpo": "minutes"}, {"network": "aws", "rto": "45s"}, dice.choice(told)]:
+            stated = {question: option for question, option in answers.items() if question != "derive"}
+            yield Request.api("advice", stated | derive, fields)
+
+
 def generated(server: Server) -> Iterator[Request]:
     dice = random.Random(1)
     told = situations(server)
     sets = told + list(pairwise(server.questions()))
     yield from map(Request, ["/", "/rules", "/evidence", "/advisor", "/advice"])
     yield from claims()
+    yield from with_hosts(told)
     for before, answers in zip(sets[-1:] + sets, sets, strict=False):
         derived = {**answers, "derive": "all"}
         language = {"Accept-Language": dice.choice(["en", "de"])}

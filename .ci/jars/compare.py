@@ -18,7 +18,7 @@ from server import Request, Response, Server, serving
 OUTPUT = Path(__file__).parents[2] / "target" / "compare"
 # Version stamps, times, tokens, request ids, and the checksums that depend on them.
 STAMPS = re.compile(
-    r"\b[0-9a-f]{16}\b|\b\d+\.\d+\.\d+-[0-9a-f]{10}\b|^[0-9a-f]{64}(?=  )|\d{4}-\d\d-\d\dT[\d:.]+Z"
+    r"\b[0-9a-f]{16}\b|\b\d+(?:\.\d+)+-[0-9a-f]{10}\b|^[0-9a-f]{64}(?=  )|\d{4}-\d\d-\d\dT[\d:.]+Z"
     r'|(?<=/r/)[\w-]{22}|(?<=[Tt]oken": ")[\w-]{22}|(?<=[">])[\w-]{22}(?=["<])|\b[0-9a-f]{8}-[0-9a-f-]{27}\b'
     r'|(?<=name="_csrf" value=")[^"]+|(?<=%2Fr%2F)[\w-]{22}|\d{4}-\d\d-\d\d \d\d:\d\d UTC',
     re.MULTILINE,
@@ -64,6 +64,14 @@ def differences(old: str, new: str) -> list[str]:
     return list(difflib.unified_diff(unstamped(old), unstamped(new), n=0, lineterm=""))[2:]
 
 
+def check_stamps(server: Server) -> None:
+    """An unmasked version would make every zip differ."""
+    bundle = readable(server.send(Request.api("bundle.zip", {})))
+    versions = set(re.findall(r"generator (\d[\w.-]*\w)", bundle))
+    if not versions or any(STAMPS.sub("", version) for version in versions):
+        raise SystemExit(f"STAMPS doesn't match the generator's version in a zip: {sorted(versions)}")
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("old", type=Path)
@@ -76,6 +84,8 @@ def main() -> int:
     # The run is too short for the optimising compiler to pay off.
     java = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
     with serving(options.old, options.port, java) as old, serving(options.new, options.port + 1, java) as new:
+        check_stamps(old)
+        check_stamps(new)
         requests = [*cases.generated(old), *(one for file in options.recorded for one in cases.recorded(file))]
         requests = list({repr(request): request for request in requests}.values())
         # The kinds of request take turns, so a fixed stride could skip a whole kind.

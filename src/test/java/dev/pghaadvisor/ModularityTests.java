@@ -80,6 +80,18 @@ class ModularityTests {
 	}
 
 	@Test
+	void thePlannerKnowsNoEarlierRelease() {
+		ArchRuleDefinition.noClasses()
+			.that()
+			.resideInAnyPackage("..advice.planner..", "..advice.intent..")
+			.should()
+			.dependOnClassesThat()
+			.resideInAnyPackage("..advice.earlier..", "dev.pghaadvisor.advice")
+			.check(new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
+				.importPackages("dev.pghaadvisor.advice"));
+	}
+
+	@Test
 	void reportsTakeTheirFactsFromTheAssessment() {
 		ArchRuleDefinition.noClasses()
 			.should()

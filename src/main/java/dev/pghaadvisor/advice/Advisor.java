@@ -1,15 +1,21 @@
 package dev.pghaadvisor.advice;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.advice.earlier.EarlierSuggestions;
 import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.layout.Layout;
 import dev.pghaadvisor.advice.layout.LayoutNotices;
+import dev.pghaadvisor.advice.planner.PlanBuilder;
+import dev.pghaadvisor.advice.planner.Planner;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.TypedAssumptions;
@@ -23,6 +29,7 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleFileException;
 import org.jspecify.annotations.Nullable;
@@ -130,16 +137,21 @@ public final class Advisor {
 	 */
 	public Evaluation evaluate(Map<String, String> answers, Map<String, ?> inventory) {
 		this.effort.evaluations().increment();
-		Intent intent = Planner.read(this.ruleBook, Answers.of(questionnaire(), answers), inventory);
-		return Planner.of(this.ruleBook, intent).map((planner) -> {
-			ClusterPlan plan = planner.plan();
-			return Evaluation.of(this.ruleBook, Assessment.of(plan), planner.notices(plan));
-		}).orElseGet(() -> Evaluation.blocked(this.ruleBook.advise(intent.answers())));
+		Intent intent = Requests.read(this.ruleBook, answers, inventory);
+		Optional<Layout> layout = new Planner(this.ruleBook, intent).layout();
+		if (layout.isEmpty()) {
+			return Evaluation.blocked(this.ruleBook.advise(intent.answers()));
+		}
+		PlanBuilder builder = new PlanBuilder(intent, layout.get());
+		ClusterPlan plan = builder.plan();
+		List<Finding> notices = new ArrayList<>(builder.notices(plan));
+		EarlierSuggestions.replicationNotice(intent, plan).ifPresent(notices::add);
+		return Evaluation.of(this.ruleBook, Assessment.of(plan), notices);
 	}
 
 	/** Counts the targets that a new cluster would miss, without planning it in full. */
 	public int missed(Map<String, String> answers, TypedAssumptions typed) {
-		return Planner.trial(this.ruleBook, Planner.read(this.ruleBook, Answers.of(questionnaire(), answers), Map.of()))
+		return new Planner(this.ruleBook, Requests.read(this.ruleBook, answers, Map.of())).trial()
 			.map((trial) -> (int) trial.assuming(typed).missed().stream().filter(answers::containsKey).count())
 			.orElse(0);
 	}

@@ -5,10 +5,12 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
-
+import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.planner.PlanBuilder;
+import dev.pghaadvisor.advice.planner.Planner;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.ClusterFacts;
@@ -19,12 +21,16 @@ import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.forecast.evidence.Timers;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Messages;
+import org.jspecify.annotations.Nullable;
 
 /** Lab measurements, and whether each one matches the current generated files. */
 final class DatedMeasurements {
@@ -54,13 +60,28 @@ final class DatedMeasurements {
 	 */
 	private static boolean isCurrent(Evidence evidence, RuleBook book) {
 		try {
-			return Planner.ofRecording(book, evidence.answers(), evidence.shape().nodes())
+			return planRecording(book, evidence.answers(), evidence.shape().nodes())
 				.filter((plan) -> Components.fingerprint(plan).equals(evidence.bundleSha256()))
 				.isPresent();
 		}
 		catch (InvalidAnswersException | IllegalArgumentException | IllegalStateException ex) {
 			return false;
 		}
+	}
+
+	/**
+	 * Plans a recording's answers on its hosts, which today's advice might not choose.
+	 */
+	static Optional<ClusterPlan> planRecording(RuleBook book, Map<String, String> answers, Nodes nodes) {
+		Intent asNew = Requests.read(book, answers, Map.of(Built.DESIGN, nodes.design().id()));
+		return new Planner(book, asNew).layout().map((today) -> {
+			if (today.nodes().equals(nodes)) {
+				return new PlanBuilder(asNew, today).plan();
+			}
+			Intent asBuilt = Requests.read(book, today.advice().answers().settled(),
+					new Built(nodes, today.shape().entry()).toMap());
+			return new PlanBuilder(asBuilt, new Planner(book, asBuilt).layout().orElseThrow()).plan();
+		});
 	}
 
 	boolean withEarlierFiles(Evidence evidence) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.layout.Candidates;
+import dev.pghaadvisor.advice.layout.Sizes;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Requirement.Status;
 import dev.pghaadvisor.forecast.Shortfalls;
@@ -72,7 +72,7 @@ final class PlanWarnings {
 		Advice advice = plan.advice();
 		Map<String, String> facts = new HashMap<>();
 		if (plan.shape().single() || advice.given().isPresent()
-				|| advice.settings().reason(Footprint.CHOICE.id()).rule().equals(Candidates.RULE)) {
+				|| advice.settings().reason(Footprint.CHOICE.id()).rule().equals(Sizes.RULE)) {
 			facts.put(HostsAvailable.CHOICE.id(), hosts(plan).id());
 		}
 		if (OtherSite.of(plan).isEmpty() && advice.answers().is("sites", "two", "distant")

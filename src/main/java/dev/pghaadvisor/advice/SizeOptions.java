@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.layout.Candidates;
+import dev.pghaadvisor.advice.layout.Sizes;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.ClusterFacts;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -34,11 +34,11 @@ final class SizeOptions {
 		Advice advice = plan.advice();
 		Shape chosen = plan.shape();
 		HostsAvailable limit = advice.answers().get(HostsAvailable.CHOICE);
-		Stream<Nodes> presets = Candidates.ALL.stream()
+		Stream<Nodes> presets = Sizes.ALL.stream()
 			.filter((nodes) -> !chosen.single() && nodes.preset().filter(limit::allow).isPresent()
-					&& Candidates.suits(nodes, advice) && keepsWriting(nodes, plan));
+					&& Sizes.suits(nodes, advice) && keepsWriting(nodes, plan));
 		// Few presets survive two failures.
-		Stream<Nodes> more = Candidates.within(advice.answers(), chosen.design(), limit.most())
+		Stream<Nodes> more = Sizes.within(advice.answers(), chosen.design(), limit.most())
 			.filter((nodes) -> advice.answers().is("host-failures", "two")
 					&& nodes.databases() == chosen.nodes().databases() && nodes.hosts() > chosen.nodes().hosts()
 					&& nodes.survivesTwo() && keepsWriting(nodes, plan));

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.layout.Trial;
+import dev.pghaadvisor.advice.planner.Planner;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.TypedAssumptions;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -56,8 +57,8 @@ final class Trials {
 			try {
 				// The answers of a kept layout already have their upgrades.
 				Intent intent = Built.isIn(layout) ? Intent.of(answers.knowing(Map.of()).with(change), inventory)
-						: Planner.read(this.book, Answers.of(answers.questionnaire(), asked), inventory);
-				return Planner.trial(this.book, intent).map((trial) -> trial.assuming(this.typed));
+						: Requests.read(this.book, asked, inventory);
+				return new Planner(this.book, intent).trial().map((trial) -> trial.assuming(this.typed));
 			}
 			catch (InvalidInventoryException ex) {
 				return Optional.empty();

@@ -3,6 +3,7 @@ package dev.pghaadvisor.rules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -95,6 +96,13 @@ public record Advice(Answers answers, @Nullable Design design, List<Finding> fin
 				new Finding(GIVEN, new Effect.SetValue(key, value), Map.of(), because, List.of())));
 		return new Advice(this.answers, this.design, this.findings, this.nearMisses, this.warnings, this.blockers,
 				new Settings(all, reasons), this.rulesVersion);
+	}
+
+	/**
+	 * Returns this advice with its size as the request's choice, and not the advisor's.
+	 */
+	public Advice imposed(String because) {
+		return overriding(Map.of(SIZE, Objects.requireNonNull(this.settings.asMap().get(SIZE))), because);
 	}
 
 }

@@ -48,7 +48,7 @@ public final class Recommendations {
 
 	/** The plan for a recording's answers and roles. */
 	public static ClusterPlan recorded(Map<String, String> answers, Nodes nodes) {
-		return Planner.ofRecording(ADVISOR.ruleBook(), answers, nodes).orElseThrow();
+		return DatedMeasurements.planRecording(ADVISOR.ruleBook(), answers, nodes).orElseThrow();
 	}
 
 	/** Reads answers in the form of a query string. */

@@ -11,19 +11,19 @@ import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import dev.pghaadvisor.advice.layout.Standing;
 import dev.pghaadvisor.advice.layout.Trial;
+import dev.pghaadvisor.advice.planner.Planner;
 import dev.pghaadvisor.forecast.Survival;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.settings.Watchdog;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Exhaustive;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -211,7 +211,7 @@ class SearchPropertiesTests {
 
 	private static Optional<Trial> trial(Map<String, String> answers) {
 		RuleBook book = ADVISOR.ruleBook();
-		return Planner.trial(book, Planner.read(book, Answers.of(book.questionnaire(), answers), Map.of()));
+		return new Planner(book, Requests.read(book, answers, Map.of())).trial();
 	}
 
 }

@@ -36,7 +36,7 @@ record EarlierEntryPoint(Map<String, String> answer, String key) {
 				|| answers.is("drivers", "multi-host")) {
 			return intent;
 		}
-		return of(EarlierAdvice.advice(book, intent), intent)
+		return of(EarlierDesign.advice(book, intent), intent)
 			.map((kept) -> intent.answering(kept.answer()).noting(kept.notice()))
 			.orElse(intent);
 	}
@@ -59,8 +59,8 @@ record EarlierEntryPoint(Map<String, String> answer, String key) {
 			.anyMatch((field) -> field.startsWith("probe") || field.equals("balancerCidrs"));
 		EarlierEntryPoint kept = null;
 		if ("other-cloud".equals(options.get("network"))) {
-			kept = ((entry != null) ? ClientAccess.KEEPALIVED.id().equals(entry) : vip && !intent.isNew()) ? VIRTUAL_IP
-					: null;
+			kept = ((entry != null) ? ClientAccess.KEEPALIVED.id().equals(entry)
+					: vip && !EarlierRequests.isNew(intent)) ? VIRTUAL_IP : null;
 		}
 		else if ("routed".equals(options.get("network"))) {
 			Shape shape = Shape.of(today).with(EarlierSizes.routed(today));
@@ -68,8 +68,8 @@ record EarlierEntryPoint(Map<String, String> answer, String key) {
 				.anyMatch((host) -> host instanceof Map<?, ?> map && map.containsKey("roles"));
 			boolean fits = hosts.isEmpty()
 					|| (roles ? EarlierInventory.haveRoles(hosts, shape) : vip && hosts.size() == shape.slots().size());
-			kept = ((entry != null) ? ClientAccess.EXTERNAL_LB.id().equals(entry) : probed || !fits && !intent.isNew())
-					? BALANCER : null;
+			kept = ((entry != null) ? ClientAccess.EXTERNAL_LB.id().equals(entry)
+					: probed || !fits && !EarlierRequests.isNew(intent)) ? BALANCER : null;
 		}
 		return Optional.ofNullable(kept)
 			.filter((one) -> one.answer.entrySet()

@@ -5,25 +5,57 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.layout.Candidates;
+import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.layout.Layout;
+import dev.pghaadvisor.advice.layout.Layouts;
+import dev.pghaadvisor.advice.layout.Sizes;
+import dev.pghaadvisor.advice.planner.Planner;
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.RuleBook;
 
 /** Earlier releases gave hosts without roles one of the presets, by their number. */
-public final class EarlierSizes {
+final class EarlierSizes {
 
 	private EarlierSizes() {
+	}
+
+	/** States the roles that the request's hosts got by their position. */
+	static Intent keep(RuleBook book, Intent intent) {
+		if (EarlierRequests.takesTodaysSizes(intent)) {
+			return intent;
+		}
+		Planner planner = new Planner(book, intent);
+		return planner.chooseNewCluster()
+			.map((advised) -> roles(book, intent, planner.rulesAdvice(), advised))
+			.map((roles) -> intent.with(intent.layout().withRolesByPosition(roles)))
+			.orElse(intent);
+	}
+
+	private static Built roles(RuleBook book, Intent intent, Advice ruled, Layout advised) {
+		int hosts = intent.layout().hosts().size();
+		Nodes preferred = EarlierRequests.mightRun(intent) ? Shape.of(ruled).nodes() : advised.nodes();
+		Nodes size = preset(ruled, preferred, hosts).or(() -> preset(ruled, advised.nodes(), advised.nodes().hosts()))
+			.orElse(advised.nodes());
+		boolean enoughHosts = hosts >= size.hosts();
+		if (enoughHosts && size.equals(advised.nodes())) {
+			return advised.built();
+		}
+		ClientAccess entry = enoughHosts ? Layouts.entry(ruled, size) : ruled.settings().value(ClientAccess.CHOICE);
+		return Layouts.favoured(book, intent.layout()).withEntryPoint(ruled.answers(), size, entry);
 	}
 
 	/**
 	 * Finds a preset that uses all hosts, or else the largest that fits. Prefers the
 	 * advised design.
 	 */
-	public static Optional<Nodes> of(Advice today, Nodes advised, int hosts) {
+	private static Optional<Nodes> preset(Advice today, Nodes advised, int hosts) {
 		List<Nodes> presets = Stream.of(Footprint.values()).map(Footprint::nodes).toList();
 		// Only the advice led to a fourth database host, such as for a reporting replica.
 		return presets.stream()
@@ -31,7 +63,7 @@ public final class EarlierSizes {
 					&& (size.equals(advised) || size.databases() == 4 && advised.databases() == 4))
 			.findFirst()
 			.or(() -> presets.stream()
-				.filter((size) -> size.hosts() <= hosts && !size.single() && Candidates.suits(size, today))
+				.filter((size) -> size.hosts() <= hosts && !size.single() && Sizes.suits(size, today))
 				.filter((size) -> size.databases() > 2 || today.answers().is("sites", "two-and-witness"))
 				.max(Comparator.comparing((Nodes size) -> size.hosts() == hosts)
 					.thenComparing((size) -> size.design() == today.design())

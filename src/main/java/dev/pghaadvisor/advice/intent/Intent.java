@@ -1,16 +1,16 @@
 package dev.pghaadvisor.advice.intent;
 
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
+import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.network.HostName;
@@ -24,37 +24,21 @@ import dev.pghaadvisor.rules.Finding;
  * A request with its answers and its layout in types.
  *
  * @param fields the inventory, which can only be parsed once the layout is known
- * @param suggestsHardware whether omitted RAM, cores and WAL space follow the workload
+ * @param substitutes the suggestions that this request rules out. Of two matches, the
+ * later one applies
+ * @param mirrorsStandby whether an example standby has a counterpart for every host
  * @param notices what was assumed or kept while the request was read
  */
-public record Intent(Answers answers, AskedLayout layout, Map<String, Object> fields, boolean suggestsHardware,
-		Set<Kept> kept, List<Finding> notices) {
+public record Intent(Answers answers, AskedLayout layout, Map<String, Object> fields, List<Substitute> substitutes,
+		boolean mirrorsStandby, List<Finding> notices) {
 
-	/** What the plan keeps, because the request's cluster might already have it. */
-	public enum Kept {
-
-		/** Config files need no repository for backups. */
-		NO_REPOSITORY,
-
-		/** An example standby has a counterpart for every host. */
-		MIRRORED_STANDBY,
-
-		/** Quorum commit is suggested without strict mode. */
-		PLAIN_QUORUM,
-
-		/**
-		 * The watchdog, the mode and the replica lag are suggested as they used to be.
-		 */
-		SUGGESTIONS,
-
-		/** The replication mode stays, even where quorum commit is suggested. */
-		REPLICATION
-
+	/** The option to take wherever the rules suggest another one for an open question. */
+	public record Substitute(String question, String suggested, String instead) {
 	}
 
 	public Intent {
 		fields = Collections.unmodifiableMap(fields);
-		kept = Set.copyOf(kept);
+		substitutes = List.copyOf(substitutes);
 		notices = List.copyOf(notices);
 	}
 
@@ -68,15 +52,12 @@ public record Intent(Answers answers, AskedLayout layout, Map<String, Object> fi
 		List<TypedHost> hosts = IntStream.range(0, listed.size())
 			.mapToObj((index) -> new TypedHost(label(listed.get(index)), stated.hosts().get(index)))
 			.toList();
-		boolean saysFull = fields.get(Built.DESIGN) instanceof String text
+		boolean asksForHaproxy = fields.get(Built.DESIGN) instanceof String text
 				&& text.strip().equalsIgnoreCase(Design.FULL.id());
-		boolean wantsAdvice = Built.asksForDesign(fields) && (saysFull || Built.chosen(fields).isEmpty());
-		// A running cluster keeps the hardware that its files were tuned for.
-		boolean suggests = answers.derive() != Derive.NONE && !Built.isIn(fields);
-		return new Intent(StatedSize.answering(answers, fields),
-				new AskedLayout(hosts, stated.existingEtcd(), Built.read(fields),
-						new DesignWish(Built.chosen(fields), false), saysFull, wantsAdvice),
-				fields, suggests, Set.of(), List.of());
+		DesignWish wish = Built.chosen(fields).map((design) -> new DesignWish(design, false)).orElse(null);
+		AskedLayout layout = new AskedLayout(hosts, stated.existingEtcd(), asksForHaproxy, Built.read(fields), wish,
+				null);
+		return new Intent(StatedSize.answering(answers, fields), layout, fields, List.of(), false, List.of());
 	}
 
 	private static String label(Object host) {
@@ -87,9 +68,14 @@ public record Intent(Answers answers, AskedLayout layout, Map<String, Object> fi
 			.orElse(Ipv4Address.isOne(address) ? address : "");
 	}
 
-	/** Returns whether the request asks for today's advice, as the pages do. */
-	public boolean isNew() {
-		return !Built.isIn(this.fields) && (this.answers.derive() == Derive.ALL || Built.asksForDesign(this.fields));
+	/** A running cluster keeps the hardware that its files were tuned for. */
+	public boolean suggestsHardware() {
+		return this.answers.derive() != Derive.NONE && !Built.isIn(this.fields);
+	}
+
+	/** Returns whether the inventory has a value for a field. */
+	public boolean states(InventoryField<?> field) {
+		return !Objects.toString(this.fields.get(field.id()), "").isBlank();
 	}
 
 	/** Returns whether the advisor chooses what a new cluster's request leaves out. */
@@ -108,21 +94,29 @@ public record Intent(Answers answers, AskedLayout layout, Map<String, Object> fi
 
 	/** Returns a copy with some answers replaced on the user's behalf. */
 	public Intent answering(Map<String, String> change) {
-		return new Intent(this.answers.adjusted(change), this.layout, this.fields, this.suggestsHardware, this.kept,
-				this.notices);
+		return with(this.answers.adjusted(change));
+	}
+
+	public Intent with(Answers other) {
+		return new Intent(other, this.layout, this.fields, this.substitutes, this.mirrorsStandby, this.notices);
 	}
 
 	public Intent with(AskedLayout other) {
-		return new Intent(this.answers, other, this.fields, this.suggestsHardware, this.kept, this.notices);
+		return new Intent(this.answers, other, this.fields, this.substitutes, this.mirrorsStandby, this.notices);
 	}
 
-	public Intent keeping(Kept more) {
-		return new Intent(this.answers, this.layout, this.fields, this.suggestsHardware,
-				EnumSet.of(more, this.kept.toArray(Kept[]::new)), this.notices);
+	public Intent substituting(String question, String suggested, String instead) {
+		List<Substitute> all = new ArrayList<>(this.substitutes);
+		all.add(new Substitute(question, suggested, instead));
+		return new Intent(this.answers, this.layout, this.fields, all, this.mirrorsStandby, this.notices);
+	}
+
+	public Intent withMirroredStandby() {
+		return new Intent(this.answers, this.layout, this.fields, this.substitutes, true, this.notices);
 	}
 
 	public Intent noting(Finding notice) {
-		return new Intent(this.answers, this.layout, this.fields, this.suggestsHardware, this.kept,
+		return new Intent(this.answers, this.layout, this.fields, this.substitutes, this.mirrorsStandby,
 				Stream.concat(this.notices.stream(), Stream.of(notice)).toList());
 	}
 

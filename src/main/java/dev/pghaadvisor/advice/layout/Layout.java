@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-import org.jspecify.annotations.Nullable;
-
+import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The roles of a cluster's hosts, with the advice for exactly these hosts.
@@ -43,6 +44,28 @@ public record Layout(Advice advice, Shape shape, @Nullable Nodes before, int unu
 	public Layout noting(Finding notice) {
 		List<Finding> all = new ArrayList<>(this.notices);
 		all.add(notice.change().isEmpty() ? all.size() : 0, notice);
+		return new Layout(this.advice, this.shape, this.before, this.unused, all);
+	}
+
+	public Design design() {
+		return this.shape.design();
+	}
+
+	public Built built() {
+		return Built.of(this.shape);
+	}
+
+	public Layout leavingUnused(int hosts) {
+		return new Layout(this.advice, this.shape, this.before, hosts, this.notices);
+	}
+
+	public Layout changedFrom(Nodes running) {
+		return new Layout(this.advice, this.shape, running, this.unused, this.notices);
+	}
+
+	public Layout notingFirst(List<Finding> first) {
+		List<Finding> all = new ArrayList<>(first);
+		all.addAll(this.notices);
 		return new Layout(this.advice, this.shape, this.before, this.unused, all);
 	}
 

@@ -2,7 +2,6 @@ package dev.pghaadvisor.advice.layout;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -52,19 +51,18 @@ public final class LayoutNotices {
 		return Finding.notice(id, Finding.Kind.LAYOUT, Harm.MODERATE, new Words(message, change, because));
 	}
 
-	/** Says how the advice differs from the rules' design, or from the user's choice. */
-	public static Optional<Finding> ofDesign(DesignWish wish, Advice ruled) {
-		Design design = Objects.requireNonNull(ruled.design());
-		Message files = Message.of("chosen." + design.id());
-		if (ruled.given().isEmpty()) {
-			return wish.design()
-				.filter((chosen) -> chosen != design && !wish.kept())
-				.map((chosen) -> of("design-is-impossible", files, Message.NONE, Message.of("chosen.impossible")));
-		}
-		Message advised = Message.of("chosen.instead-of-" + design.other().id());
-		return Optional
-			.of(wish.kept() ? of(DESIGN_KEPT, files, advised.then(Message.of("kept.design.change")), wish.because())
-					: of(DESIGN_CHOSEN, files, advised, wish.because()));
+	/** Says that the request's design isn't the recommended one. */
+	public static Finding ofWish(DesignWish wish) {
+		Message files = Message.of("chosen." + wish.design().id());
+		Message advised = Message.of("chosen.instead-of-" + wish.design().other().id());
+		return wish.kept() ? of(DESIGN_KEPT, files, advised.then(Message.of("kept.design.change")), wish.because())
+				: of(DESIGN_CHOSEN, files, advised, wish.because());
+	}
+
+	/** Says that the answers rule out the request's design. */
+	public static Finding ofImpossibleWish(DesignWish wish) {
+		return of("design-is-impossible", Message.of("chosen." + wish.design().other().id()), Message.NONE,
+				Message.of("chosen.impossible"));
 	}
 
 	/** Says that a running cluster differs from what a new one would get. */
@@ -90,7 +88,7 @@ public final class LayoutNotices {
 					.then(advised.single() ? Message.of("layout.counted.enter-one")
 							: (advised.hosts() != hosts.size()) ? Message.of("layout.counted.enter", advised.hosts())
 									: Message.NONE)
-					.then(asked.wantsAdvice() ? Message.NONE : Message.of("kept.design.change"));
+					.then((asked.byPosition() == null) ? Message.NONE : Message.of("kept.design.change"));
 		return of("hosts-decide-the-size", withHosts(Message.of("layout.counted", hosts.size(), size(size)), placed),
 				change, Message.of("layout.counted.because"));
 	}

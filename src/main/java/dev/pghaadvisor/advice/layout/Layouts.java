@@ -3,8 +3,10 @@ package dev.pghaadvisor.advice.layout;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 import dev.pghaadvisor.advice.intent.AskedLayout;
+import dev.pghaadvisor.advice.intent.DesignWish;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Balancer;
@@ -17,6 +19,7 @@ import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Failover;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.Settings;
@@ -30,40 +33,84 @@ public final class Layouts {
 
 	private final AskedLayout asked;
 
+	private final Function<Answers, Advice> rules;
+
 	/** A search asks about the same answers for each of its sizes. */
 	private final Map<List<Object>, Advice> advised = new HashMap<>();
 
-	public Layouts(RuleBook book, AskedLayout asked) {
+	private Layouts(RuleBook book, AskedLayout asked, Function<Answers, Advice> rules) {
 		this.book = book;
 		this.asked = asked;
+		this.rules = rules;
 	}
 
-	/** The rules' advice, in the design that the request wishes for. */
+	/** Layouts in the design that the rules favour. */
+	public static Layouts favoured(RuleBook book, AskedLayout asked) {
+		return new Layouts(book, asked, book::advise);
+	}
+
+	/** Layouts in this design, wherever the answers allow it. */
+	public Layouts in(Design design) {
+		return new Layouts(this.book, this.asked, (answers) -> adviseIn(design, answers));
+	}
+
+	/** Layouts in the design that the request asks for, or these if it asks for none. */
+	public Layouts asWished() {
+		DesignWish wish = this.asked.wish();
+		if (wish == null) {
+			return this;
+		}
+		return new Layouts(this.book, this.asked, (answers) -> {
+			Advice advice = adviseIn(wish.design(), answers);
+			return (advice.design() == ruled(answers).design()) ? advice : advice.imposed(wish.because().english());
+		});
+	}
+
+	private Advice adviseIn(Design design, Answers answers) {
+		Advice favoured = ruled(answers);
+		if (favoured.design() == design || !favoured.allows(design)) {
+			return favoured;
+		}
+		Advice other = asIf(answers, design);
+		// Own rules can lack a size for that design.
+		return (other.settings().value(Footprint.CHOICE).design() == design) ? other : favoured;
+	}
+
+	private Advice asIf(Answers answers, Design design) {
+		return this.advised.computeIfAbsent(List.of(answers, design),
+				(key) -> this.book.asIf(answers, design, Failover.AUTOMATIC));
+	}
+
+	/** The rules' advice, before any search. */
 	public Advice ruled(Answers answers) {
-		return this.advised.computeIfAbsent(List.of(answers), (key) -> this.asked.wish().advise(this.book, answers));
+		return this.advised.computeIfAbsent(List.of(answers), (key) -> this.rules.apply(answers));
 	}
 
-	/** The layout for one of the {@link Candidates}. */
-	public Layout chosen(Answers answers, Nodes nodes) {
+	/** The sizes that the answers allow, the most preferred first. */
+	public List<Nodes> sizes(Answers answers) {
+		return Sizes.of(this.book, ruled(answers)).toList();
+	}
+
+	/** The layout for one of the {@link Sizes}. */
+	public Layout ofSize(Answers answers, Nodes nodes) {
 		Advice ruled = ruled(answers);
 		if (this.asked.running() == null && this.asked.hosts().size() < HostsAvailable.THREE.most()
 				&& answers.is("hosts", "two") && answers.is("etcd", "existing") && !nodes.single()) {
 			// Two hosts and the answer that an etcd exists need no endpoints.
-			return given(answers, new Built(new Nodes(OwnLayout.withoutEtcd(nodes, 0)), entry(ruled, nodes)),
+			return imposed(answers, new Built(new Nodes(OwnLayout.withoutEtcd(nodes, 0)), entry(ruled, nodes)),
 					Message.of("layout.etcd.because"));
 		}
-		if (nodes.equals(ruled.settings().value(Footprint.CHOICE).nodes()) && !Candidates.lacksSubnet(nodes, ruled)) {
+		if (nodes.equals(ruled.settings().value(Footprint.CHOICE).nodes()) && !Sizes.lacksSubnet(nodes, ruled)) {
 			return Layout.of(ruled, nodes);
 		}
-		Advice asIf = ruled.given().isEmpty() ? ruled : this.advised.computeIfAbsent(List.of(answers, nodes.design()),
-				(key) -> this.book.asIf(answers, nodes.design(), Failover.AUTOMATIC));
+		Advice asIf = ruled.given().isEmpty() ? ruled : asIf(answers, nodes.design());
 		Advice advice = ofCluster(asIf, new Built(nodes, entry(ruled, nodes)),
 				ruled.given().orElse(Messages.text("size.smallest")));
-		return Layout.of(ruled.given().isPresent() ? advice : advice.chosenBy(Candidates.RULE), nodes);
+		return Layout.of(ruled.given().isPresent() ? advice : advice.chosenBy(Sizes.RULE), nodes);
 	}
 
 	/** A layout that the request dictates. Suggestions such as strict mode follow it. */
-	public Layout given(Answers open, Built built, Message because) {
+	public Layout imposed(Answers open, Built built, Message because) {
 		Nodes nodes = built.nodes();
 		Answers answers = open.knowing(Layout.facts(nodes));
 		Advice asIf = this.book.asIf(answers, nodes.design(), nodes.failover());
@@ -73,15 +120,14 @@ public final class Layouts {
 	}
 
 	/** Gives other roles the usual entry point. One server has none to pass on. */
-	public Built with(Answers answers, Nodes nodes, ClientAccess usual) {
+	public Built withEntryPoint(Answers answers, Nodes nodes, ClientAccess usual) {
 		return new Built(nodes, nodes.single() ? ClientAccess.DIRECT : (usual != ClientAccess.DIRECT) ? usual
 				: this.book.settings(answers, nodes.design()).value(ClientAccess.CHOICE));
 	}
 
 	/** The entry point that a new cluster gets with these roles. */
 	public static ClientAccess entry(Advice ruled, Nodes nodes) {
-		return Candidates.lacksSubnet(nodes, ruled) ? ClientAccess.MULTI_HOST
-				: ruled.settings().value(ClientAccess.CHOICE);
+		return Sizes.lacksSubnet(nodes, ruled) ? ClientAccess.MULTI_HOST : ruled.settings().value(ClientAccess.CHOICE);
 	}
 
 	/** Corrects the rules' settings for a layout that they didn't choose. */

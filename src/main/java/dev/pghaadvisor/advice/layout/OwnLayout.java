@@ -66,7 +66,7 @@ public final class OwnLayout {
 			throw new InvalidInventoryException(List.of(error));
 		});
 		if (asked.running() != null) {
-			checkChange(asked.running(), nodes, asked.saysFull());
+			checkChange(asked.running(), nodes, asked.asksForHaproxy());
 		}
 		return Optional.of(nodes);
 	}
@@ -86,13 +86,13 @@ public final class OwnLayout {
 	}
 
 	/** Refuses a change that reshape.yml can't make. */
-	private static void checkChange(Built built, Nodes wanted, boolean saysFull) {
+	private static void checkChange(Built built, Nodes wanted, boolean asksForHaproxy) {
 		if (wanted.single() != built.nodes().single()) {
 			throw refusal("hosts",
 					"reshape.yml can't turn one server into a cluster, or a cluster into one server. Plan a new cluster, and move the data with import.yml",
 					"the roles that the hosts have");
 		}
-		if (wanted.design() == Design.SIMPLE && built.nodes().design() == Design.SIMPLE && saysFull) {
+		if (wanted.design() == Design.SIMPLE && built.nodes().design() == Design.SIMPLE && asksForHaproxy) {
 			throw refusal("hosts", "The design is full, but no host runs HAProxy",
 					"the role haproxy for at least 2 hosts");
 		}

@@ -1,10 +1,10 @@
 package dev.pghaadvisor.advice.layout;
 
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Set;
 
 import dev.pghaadvisor.forecast.Requirement.Status;
 import dev.pghaadvisor.rules.Effect;
@@ -25,30 +25,64 @@ public final class Standing {
 	private Standing() {
 	}
 
-	/**
-	 * Returns whether the search takes a later candidate instead of its best so far. A
-	 * less durable cluster never wins by seconds of outage, which only a remedy offers.
-	 * Two servers never win by data loss, because only a cluster's loss has a bound.
-	 */
+	/** Returns whether the search takes a later candidate instead of its best so far. */
 	public static boolean isPreferred(Trial later, Trial best) {
-		boolean seconds = later.isLessDurableThan(best) && !best.assessment().outage().unbounded();
-		boolean servers = later.nodes().single() && !best.nodes().single() && !best.meets("rpo");
-		Predicate<String> ignored = (question) -> seconds && question.equals("rto")
-				|| servers && question.equals("rpo");
-		return Arrays.compare(counts(later, ignored), counts(best, ignored)) < 0;
+		Set<String> ignored = new HashSet<>();
+		if (tradesDurabilityForSeconds(later, best)) {
+			ignored.add("rto");
+		}
+		if (onlyHidesDataLoss(later, best)) {
+			ignored.add("rpo");
+		}
+		Comparator<Trial> order = Comparator.comparing((Trial trial) -> countMisses(trial, ignored))
+			.thenComparing(Standing::lacksFailover)
+			.thenComparing(Standing::countLeftToUser)
+			.thenComparing(Standing::canStopWrites);
+		return order.compare(later, best) < 0;
 	}
 
-	private static int[] counts(Trial trial, Predicate<String> ignored) {
-		List<String> missed = new ArrayList<>(trial.missed());
-		boolean stops = trial.assessment().outage().unbounded();
-		if (stops && !trial.nodes().single() && missed.containsAll(List.of("hosts", "rto", "host-failures"))) {
-			// Too few hosts for strict mode is one fault. Counted three times, it would
-			// lose against two asynchronous servers.
+	/**
+	 * A less durable cluster never wins by seconds of outage. A remedy can still offer
+	 * it.
+	 */
+	private static boolean tradesDurabilityForSeconds(Trial later, Trial best) {
+		return later.isLessDurableThan(best) && !canStopWrites(best);
+	}
+
+	/** Two servers never win by data loss, because only a cluster's loss has a bound. */
+	private static boolean onlyHidesDataLoss(Trial later, Trial best) {
+		return lacksFailover(later) && !lacksFailover(best) && !best.meets("rpo");
+	}
+
+	private static int countMisses(Trial trial, Set<String> ignored) {
+		Set<String> missed = new HashSet<>(trial.missed());
+		if (lacksHostsForStrictMode(trial)) {
 			missed.remove("host-failures");
 		}
-		missed.removeIf(ignored);
-		return new int[] { missed.size(), trial.nodes().single() ? 1 : 0, trial.unmet().size() - trial.missed().size(),
-				stops ? 1 : 0 };
+		missed.removeAll(ignored);
+		return missed.size();
+	}
+
+	/**
+	 * That is one fault. Counted three times, it would lose against two asynchronous
+	 * servers.
+	 */
+	private static boolean lacksHostsForStrictMode(Trial trial) {
+		return canStopWrites(trial) && !lacksFailover(trial)
+				&& trial.missed().containsAll(List.of("hosts", "rto", "host-failures"));
+	}
+
+	private static boolean lacksFailover(Trial trial) {
+		return trial.nodes().single();
+	}
+
+	private static int countLeftToUser(Trial trial) {
+		return trial.unmet().size() - trial.missed().size();
+	}
+
+	/** Returns whether a failed leader can stop writes until someone acts. */
+	private static boolean canStopWrites(Trial trial) {
+		return trial.assessment().outage().unbounded();
 	}
 
 	/** A remedy must lower these counts, so remedies can't lead in a circle. */

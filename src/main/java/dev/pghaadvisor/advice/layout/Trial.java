@@ -2,9 +2,8 @@ package dev.pghaadvisor.advice.layout;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
-
-import org.springframework.util.function.SingletonSupplier;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Assessment;
@@ -13,11 +12,13 @@ import dev.pghaadvisor.forecast.Requirements;
 import dev.pghaadvisor.forecast.TypedAssumptions;
 import dev.pghaadvisor.plan.BrokenInvariantException;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Nodes;
-import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.rules.Advice;
+
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * A cluster that a search considers. It is judged from its shape and settings, and only
@@ -36,8 +37,21 @@ public final class Trial {
 		this.statuses = SingletonSupplier.of(() -> Requirements.statuses(assessment));
 	}
 
-	public static Trial of(Advice advice, Shape shape, Inventory inventory) {
-		return new Trial(Assessment.of(ClusterPlan.sketch(advice, shape, inventory)));
+	/**
+	 * Judges a layout on example hosts. Returns empty if the other settings rule it out.
+	 * @param fastProbes whether the user's own load balancer checks as often as we
+	 * suggest
+	 */
+	public static Optional<Trial> of(Layout layout, boolean fastProbes) {
+		try {
+			Inventory example = Inventory.example(layout.shape());
+			Inventory inventory = fastProbes ? Probes.suggest(layout.shape(), example) : example;
+			return Optional
+				.of(new Trial(Assessment.of(ClusterPlan.sketch(layout.advice(), layout.shape(), inventory))));
+		}
+		catch (InvalidInventoryException ex) {
+			return Optional.empty();
+		}
 	}
 
 	public Trial assuming(TypedAssumptions typed) {
@@ -86,7 +100,8 @@ public final class Trial {
 				|| nodes().databases() < Math.min(3, other.nodes().databases());
 	}
 
-	boolean mightImprove() {
+	/** Returns false if no other size or mode could meet more. */
+	public boolean mightImprove() {
 		return unmet().stream().anyMatch((question) -> Requirements.isWithinReach(question, this.assessment));
 	}
 

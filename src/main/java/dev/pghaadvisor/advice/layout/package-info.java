@@ -1,4 +1,4 @@
-/** Turns answers and hosts into a layout. Start with {@link Layouts}. */
+/** The layouts that the planner chooses from, and their order. */
 @NullMarked
 package dev.pghaadvisor.advice.layout;
 

@@ -1,4 +1,4 @@
-package dev.pghaadvisor.advice;
+package dev.pghaadvisor.advice.planner;
 
 import java.util.List;
 

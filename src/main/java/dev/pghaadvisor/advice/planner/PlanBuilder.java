@@ -1,22 +1,18 @@
-package dev.pghaadvisor.advice;
+package dev.pghaadvisor.advice.planner;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 
-import dev.pghaadvisor.advice.earlier.Upgrades;
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.layout.Layout;
-import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.BrokenInvariantException;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.OtherSite;
-import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.Probes;
@@ -25,44 +21,15 @@ import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
-import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.Words;
 import dev.pghaadvisor.text.Message;
 
 /** Puts a request's inventory on its layout. */
-record Planner(Intent intent, Layout layout) {
+public record PlanBuilder(Intent intent, Layout layout) {
 
-	/** The only way from a raw request to an {@link Intent}. */
-	static Intent read(RuleBook book, Answers answers, Map<String, ?> inventory) {
-		return Upgrades.apply(book, SiteSubnets.assume(Intent.of(answers, inventory)));
-	}
-
-	/** Returns empty if the request has no layout. */
-	static Optional<Planner> of(RuleBook book, Intent intent) {
-		return new LayoutChoice(book, intent).layout().map((layout) -> new Planner(intent, layout));
-	}
-
-	/**
-	 * Plans a recording's answers on its hosts, which today's advice might not choose.
-	 */
-	static Optional<ClusterPlan> ofRecording(RuleBook book, Map<String, String> answers, Nodes nodes) {
-		return of(book,
-				read(book, Answers.of(book.questionnaire(), answers), Map.of(Built.DESIGN, nodes.design().id())))
-			.flatMap((today) -> today.layout.nodes().equals(nodes) ? Optional.of(today)
-					: of(book, read(book, Answers.of(book.questionnaire(), today.layout.advice().answers().settled()),
-							new Built(nodes, today.layout.shape().entry()).toMap())))
-			.map(Planner::plan);
-	}
-
-	/** Judges the request's cluster without planning it. */
-	static Optional<Trial> trial(RuleBook book, Intent intent) {
-		return new LayoutChoice(book, intent).trial();
-	}
-
-	ClusterPlan plan() {
+	public ClusterPlan plan() {
 		Inventory inventory = inventory();
 		try {
 			ClusterPlan plan = Components.plan(this.layout.advice(), shape(), inventory);
@@ -77,18 +44,11 @@ record Planner(Intent intent, Layout layout) {
 	}
 
 	/** How the plan differs from the rules' advice for the answers as they were given. */
-	List<Finding> notices(ClusterPlan plan) {
+	public List<Finding> notices(ClusterPlan plan) {
 		List<Finding> notices = new ArrayList<>(this.layout.notices());
 		notices.addAll(this.intent.notices());
 		BackupPlace.notice(this.intent.answers(), plan.shape()).ifPresent(notices::add);
-		if (keeps(Intent.Kept.REPLICATION) && (Built.isIn(this.intent.fields()) || !plan.inventory().isExample())
-				&& this.intent.answers()
-					.with(Map.of(Derive.KEY, Derive.ALL.id()))
-					.knowing(Layout.facts(this.layout.nodes()))
-					.is("replication", "quorum", "strict")) {
-			notices
-				.add(Finding.notice("replication-is-kept", Finding.Kind.KEPT, Harm.NOTE, Words.of("kept.replication")));
-		}
+
 		if (!plan.inventory().get(InventoryFields.STANDBY_HOSTS).isEmpty() && OtherSite.of(plan).isEmpty()) {
 			String cause = !plan.shape().platform().installed() ? "platform"
 					: plan.shape().hasExistingEtcd() ? "etcd" : "answers";
@@ -99,10 +59,21 @@ record Planner(Intent intent, Layout layout) {
 		return notices;
 	}
 
+	/**
+	 * Config files are of use without a repository, so they then leave out the backups.
+	 */
 	private Shape shape() {
 		Shape shape = this.layout.shape();
-		return (keeps(Intent.Kept.NO_REPOSITORY) && !shape.platform().installed() && !shape.backupsOnWitness())
-				? shape.withoutBackups() : shape;
+		boolean optional = !shape.platform().installed() && !shape.backupsOnWitness();
+		return (optional && hasHostsButNoRepository()) ? shape.withoutBackups() : shape;
+	}
+
+	private boolean hasHostsButNoRepository() {
+		boolean hosts = this.intent.listedHosts()
+			.stream()
+			.anyMatch((host) -> host instanceof Map<?, ?> fields && fields.containsKey("address"));
+		return hosts && !this.intent.states(InventoryFields.BACKUP_HOST_ADDRESS)
+				&& !this.intent.states(InventoryFields.S3_BUCKET);
 	}
 
 	private Inventory inventory() {
@@ -118,9 +89,8 @@ record Planner(Intent intent, Layout layout) {
 		}
 		Inventory inventory = Inventory.parse(shape(), this.intent.suggestsHardware()
 				? Components.hardware(this.layout.advice(), StatedSize.in(fields)).into(fields) : fields);
-		return (this.intent.isOpen()
-				&& Objects.toString(fields.get(InventoryFields.PROBE_INTERVAL_SECONDS.id()), "").isBlank())
-						? Probes.suggest(shape(), inventory) : inventory;
+		return (this.intent.isOpen() && !this.intent.states(InventoryFields.PROBE_INTERVAL_SECONDS))
+				? Probes.suggest(shape(), inventory) : inventory;
 	}
 
 	/**
@@ -142,14 +112,10 @@ record Planner(Intent intent, Layout layout) {
 
 	private boolean mirrorsStandby(ClusterPlan plan) {
 		Answers answers = plan.advice().answers();
-		return keeps(Intent.Kept.MIRRORED_STANDBY) && answers.is("second-site", "by-need")
+		return this.intent.mirrorsStandby() && answers.is("second-site", "by-need")
 				&& answers.answer("second-site").source() != AnswerSource.GIVEN
 				&& plan.inventory().get(InventoryFields.STANDBY_HOSTS).isEmpty()
 				&& OtherSite.of(plan).filter((other) -> other.machines().size() != plan.allHosts().size()).isPresent();
-	}
-
-	private boolean keeps(Intent.Kept what) {
-		return this.intent.kept().contains(what);
 	}
 
 }

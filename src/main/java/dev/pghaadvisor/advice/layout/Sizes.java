@@ -18,7 +18,7 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.RuleBook;
 
 /** The layouts that the answers allow, most preferred first. */
-public final class Candidates {
+public final class Sizes {
 
 	/** Stands for a rule's id if the search chose the size. */
 	public static final String RULE = "size-meets-more-requirements";
@@ -35,7 +35,7 @@ public final class Candidates {
 		.sorted(Comparator.comparing(Nodes::hosts).thenComparing(Nodes::databases))
 		.toList();
 
-	private Candidates() {
+	private Sizes() {
 	}
 
 	/** The layouts of a design that use at most this many hosts. */

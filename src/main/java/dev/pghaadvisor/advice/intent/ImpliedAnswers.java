@@ -1,0 +1,98 @@
+package dev.pghaadvisor.advice.intent;
+
+import java.util.Map;
+
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.WitnessBackups;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.questionnaire.AnswerSource;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Harm;
+import dev.pghaadvisor.rules.Words;
+
+/**
+ * The answers that follow from the rest of a request. Each step changes nothing unless it
+ * applies.
+ */
+public final class ImpliedAnswers {
+
+	/** Turns two servers and their backup host into a cluster. */
+	public static final Map<String, String> VOTING_BACKUP_HOST = Map.of("hosts", "two-and-witness", "backups",
+			"witness");
+
+	private ImpliedAnswers() {
+	}
+
+	/**
+	 * Two sites nearly always have different subnets, which is no reason for proxies
+	 * inside a site.
+	 */
+	public static Intent assumeOneSubnetPerSite(Intent intent) {
+		Answers answers = intent.answers();
+		boolean routedSites = answers.is("network", "routed") && answers.is("sites", "two", "distant");
+		boolean needsVirtualIp = !answers.is("hosts", "one", "two") && !answers.is("load-balancer", "existing")
+				&& !answers.is("drivers", "multi-host");
+		if (!routedSites || !needsVirtualIp || hasEntryPoint(intent.fields())
+				|| !answers.questionnaire().offers("network", "same-l2")) {
+			return intent;
+		}
+		return intent.answering(Map.of("network", "same-l2"))
+			.noting(Finding.notice("each-site-has-one-subnet", Finding.Kind.RISK, Harm.NOTE, Words.of("site-subnets")));
+	}
+
+	private static boolean hasEntryPoint(Map<String, Object> inventory) {
+		boolean balancer = inventory.keySet().stream().anyMatch((field) -> field.matches("probe.*|balancerCidrs"));
+		boolean otherEntry = inventory.containsKey("entry")
+				&& !ClientAccess.KEEPALIVED.id().equals(inventory.get("entry"));
+		return Built.isIn(inventory) || balancer || otherEntry;
+	}
+
+	/** A request with a backup host uses it, even where we would suggest a bucket. */
+	public static Intent useNamedBackupHost(Intent intent) {
+		Answers answers = intent.answers();
+		boolean bucketSuggested = answers.is("backups", "s3")
+				&& answers.answer("backups").source() == AnswerSource.DERIVED;
+		boolean onlyHostNamed = intent.fields().containsKey(InventoryFields.BACKUP_HOST_ADDRESS.id())
+				&& !intent.fields().containsKey(InventoryFields.S3_BUCKET.id());
+		if (bucketSuggested && onlyHostNamed && answers.questionnaire().offers("backups", "host")) {
+			return intent.answering(Map.of("backups", "host"));
+		}
+		return intent;
+	}
+
+	/** Strict mode would stop the writes that the user wants to continue. */
+	public static Intent keepWritingIfAsked(Intent intent) {
+		Answers answers = intent.answers();
+		if (answers.is("without-standby", "continue")
+				&& answers.answer("without-standby").source() == AnswerSource.GIVEN) {
+			return intent.substituting("replication", "strict", "quorum");
+		}
+		return intent;
+	}
+
+	/**
+	 * With a limit of two hosts, a third one that is entered beside the backup host is
+	 * the witness.
+	 */
+	public static Intent takeThirdHostAsWitness(Intent intent) {
+		if (!intent.layout().hosts().isEmpty() && WitnessBackups.hasAddress(intent.fields()) && allowsWitness(intent)) {
+			return intent.answering(Map.of("hosts", "two-and-witness"));
+		}
+		return intent;
+	}
+
+	/** Returns whether a third vote would give two hosts an automatic failover. */
+	public static boolean allowsWitness(Intent intent) {
+		Answers answers = intent.answers();
+		int entered = intent.layout().hosts().size();
+		boolean lacksVote = answers.is("hosts", "two") && answers.is("etcd", "none");
+		boolean voteSuffices = !answers.is("sites", "two", "distant") && answers.is("host-failures", "one");
+		boolean hostsFit = entered == 0 || entered == Footprint.SIMPLE_2W.hosts();
+		return intent.isOpen() && lacksVote && voteSuffices && hostsFit
+				&& answers.questionnaire().offers(VOTING_BACKUP_HOST);
+	}
+
+}

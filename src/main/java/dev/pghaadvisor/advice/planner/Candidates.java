@@ -1,0 +1,65 @@
+package dev.pghaadvisor.advice.planner;
+
+import java.util.List;
+import java.util.Map;
+
+import dev.pghaadvisor.advice.layout.Layout;
+import dev.pghaadvisor.advice.layout.Layouts;
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.text.Message;
+
+/**
+ * What a {@link Search} chooses from: each size with the preferred answers, and then with
+ * each alternative.
+ */
+sealed interface Candidates {
+
+	List<Nodes> sizes(Answers answers);
+
+	List<Map<String, String>> alternatives(OpenAnswers open, Layout usual);
+
+	Layout layout(Answers answers, Nodes size);
+
+	/** Every size of one design that the answers allow. */
+	record AnySize(Layouts layouts) implements Candidates {
+
+		@Override
+		public List<Nodes> sizes(Answers answers) {
+			return this.layouts.sizes(answers);
+		}
+
+		@Override
+		public List<Map<String, String>> alternatives(OpenAnswers open, Layout usual) {
+			return open.alternatives(usual);
+		}
+
+		@Override
+		public Layout layout(Answers answers, Nodes size) {
+			return this.layouts.ofSize(answers, size);
+		}
+
+	}
+
+	/** Roles that the request dictates, which only leaves the open answers. */
+	record FixedRoles(Layouts layouts, Built built, Message because) implements Candidates {
+
+		@Override
+		public List<Nodes> sizes(Answers answers) {
+			return List.of(this.built.nodes());
+		}
+
+		@Override
+		public List<Map<String, String>> alternatives(OpenAnswers open, Layout usual) {
+			return open.alternativesOnSameHosts(usual);
+		}
+
+		@Override
+		public Layout layout(Answers answers, Nodes size) {
+			return this.layouts.imposed(answers, this.built, this.because);
+		}
+
+	}
+
+}

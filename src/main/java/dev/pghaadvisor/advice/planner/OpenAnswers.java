@@ -1,0 +1,165 @@
+package dev.pghaadvisor.advice.planner;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.advice.intent.ImpliedAnswers;
+import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.layout.Layout;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.WitnessBackups;
+import dev.pghaadvisor.questionnaire.Answers;
+
+/** The answers that the planner can choose where the user left them open. */
+final class OpenAnswers {
+
+	private static final String MODE = "replication";
+
+	private static final String ALONE = "without-standby";
+
+	/** Commits only wait if the limit on data loss is zero. */
+	private static final Map<String, String> BY_NEED = Map.of(MODE, "by-need");
+
+	private static final List<Map<String, String>> MODES = List.of(Map.of(MODE, "sync"), BY_NEED);
+
+	private static final List<Map<String, String>> MODES_FOR_ZERO_LOSS = List.of(Map.of(MODE, "quorum"),
+			Map.of(ALONE, "stop"), Map.of(ALONE, "stop", MODE, "quorum"), Map.of(ALONE, "continue"), BY_NEED,
+			Map.of(ALONE, "continue", MODE, "by-need"));
+
+	private final Intent intent;
+
+	private final int enteredHosts;
+
+	OpenAnswers(Intent intent) {
+		this.intent = intent;
+		this.enteredHosts = intent.layout().hosts().size();
+	}
+
+	/**
+	 * The answers to try first. A third machine that we order for the backups also votes.
+	 */
+	Answers preferred() {
+		Answers answers = this.intent.answers();
+		boolean bucketSuggested = answers.is("backups", "s3") && answers.isOpen("backups");
+		if ((answers.is("backups", "host", "witness") || bucketSuggested) && canAddWitness()) {
+			return answers.adjusted(ImpliedAnswers.VOTING_BACKUP_HOST);
+		}
+		return answers;
+	}
+
+	/**
+	 * The changes to try if the usual layout leaves a need unmet, the most preferred
+	 * first.
+	 */
+	List<Map<String, String>> alternatives(Layout usual) {
+		Answers answers = usual.advice().answers();
+		List<Map<String, String>> changes = new ArrayList<>(otherSettings(usual));
+		if (answers.isOpen("backups") && canAddWitness()) {
+			changes.add(ImpliedAnswers.VOTING_BACKUP_HOST);
+		}
+		if (!usual.shape().single()) {
+			changes.addAll(onTwoHosts(usual));
+		}
+		return applicable(changes, answers);
+	}
+
+	List<Map<String, String>> alternativesOnSameHosts(Layout usual) {
+		return applicable(otherSettings(usual), usual.advice().answers());
+	}
+
+	/** A cluster can replicate in another mode, and one server can get backups. */
+	private List<Map<String, String>> otherSettings(Layout usual) {
+		Answers answers = usual.advice().answers();
+		List<Map<String, String>> changes = new ArrayList<>();
+		if (!usual.shape().single()) {
+			changes.addAll(answers.is("rpo", "zero") ? MODES_FOR_ZERO_LOSS : MODES);
+		}
+		else if (answers.is("backups", "none") && canHaveBackupHost()) {
+			changes.add(Map.of("backups", "host"));
+		}
+		if (this.enteredHosts > 0 && usual.advice().given().isPresent()) {
+			// The user's own layout is better changed than run without confirmed commits.
+			changes.remove(BY_NEED);
+		}
+		changes.removeIf((change) -> !change.keySet().stream().allMatch(answers::isOpen));
+		return changes;
+	}
+
+	/**
+	 * An existing etcd doesn't fail with the leader, and a server in each site needs
+	 * fewer hosts than a cluster and its standby.
+	 */
+	private List<Map<String, String>> onTwoHosts(Layout usual) {
+		Answers answers = usual.advice().answers();
+		Map<String, String> twoHosts = Map.of("hosts", "two");
+		if (!answers.is("etcd", "existing")) {
+			return allowsOneServerPerSite(answers) ? List.of(twoHosts) : List.of();
+		}
+		if (this.enteredHosts > 2 || answers.is("hosts", "two")) {
+			return List.of();
+		}
+		List<Map<String, String>> changes = new ArrayList<>(List.of(twoHosts));
+		for (Map<String, String> mode : otherSettings(usual)) {
+			Map<String, String> both = new HashMap<>(mode);
+			both.putAll(twoHosts);
+			changes.add(both);
+		}
+		return changes;
+	}
+
+	private boolean allowsOneServerPerSite(Answers answers) {
+		boolean fewHosts = this.enteredHosts <= 1 && answers.is("hosts", "two-and-witness", "three");
+		return fewHosts && answers.is("sites", "two", "distant") && !this.intent.layout().asksForHaproxy();
+	}
+
+	/** A running cluster keeps its answers, and own rules can lack an option. */
+	private List<Map<String, String>> applicable(List<Map<String, String>> changes, Answers answers) {
+		if (this.intent.layout().running() != null) {
+			return List.of();
+		}
+		return changes.stream()
+			.filter(answers.questionnaire()::offers)
+			.filter((change) -> !answers.options().entrySet().containsAll(change.entrySet()))
+			.toList();
+	}
+
+	/**
+	 * The suggestions that don't suit a layout's hosts or the request, with their
+	 * replacements.
+	 */
+	Map<String, String> corrections(Layout layout) {
+		Answers answers = layout.advice().answers();
+		Map<String, String> corrections = new HashMap<>(BackupPlace.change(this.intent, layout));
+		if (this.intent.isOpen() && answers.isOpen("read-fallback") && failoverStopsReads(layout)) {
+			corrections.put("read-fallback", "leader");
+		}
+		for (Intent.Substitute substitute : this.intent.substitutes()) {
+			if (answers.isOpen(substitute.question()) && answers.is(substitute.question(), substitute.suggested())) {
+				corrections.put(substitute.question(), substitute.instead());
+			}
+		}
+		return corrections;
+	}
+
+	/** A failover leaves no replica to read from if there is only one. */
+	private static boolean failoverStopsReads(Layout layout) {
+		Answers answers = layout.advice().answers();
+		return layout.shape().candidates() == 2 && answers.is("read-scaling", "planned", "now")
+				&& answers.is("read-fallback", "nowhere");
+	}
+
+	private boolean canHaveBackupHost() {
+		return this.enteredHosts == 0 || WitnessBackups.hasAddress(this.intent.fields());
+	}
+
+	/** Hosts that were entered for a server and its standby stay that. */
+	private boolean canAddWitness() {
+		return ImpliedAnswers.allowsWitness(this.intent) && Stream
+			.of(InventoryFields.BACKUP_HOST_ADDRESS, InventoryFields.S3_BUCKET, InventoryFields.STANDBY_HOSTS)
+			.noneMatch((field) -> this.intent.fields().containsKey(field.id()));
+	}
+
+}

@@ -1,0 +1,121 @@
+package dev.pghaadvisor.advice.planner;
+
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.layout.Layout;
+import dev.pghaadvisor.advice.layout.LayoutNotices;
+import dev.pghaadvisor.advice.layout.Layouts;
+import dev.pghaadvisor.advice.layout.Standing;
+import dev.pghaadvisor.advice.layout.Trial;
+import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.Derive;
+import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.text.Message;
+
+/** Finds the first of some {@link Candidates} that meets the most needs. */
+final class Search {
+
+	private final OpenAnswers open;
+
+	private final Answers preferred;
+
+	private final Map<List<Object>, Answers> adjusted = new HashMap<>();
+
+	private final Map<Advice, Optional<Trial>> judged = new IdentityHashMap<>();
+
+	Search(Intent intent) {
+		this.open = new OpenAnswers(intent);
+		this.preferred = this.open.preferred();
+	}
+
+	Answers preferredAnswers() {
+		return this.preferred;
+	}
+
+	/** Returns empty if the answers rule out every cluster. */
+	Optional<Layout> bestOf(Layouts design) {
+		return best(new Candidates.AnySize(design));
+	}
+
+	/** Chooses the open answers for roles that the request dictates. */
+	Layout bestOn(Layouts layouts, Built roles, Message because) {
+		return best(new Candidates.FixedRoles(layouts, roles, because)).orElseThrow();
+	}
+
+	private Optional<Layout> best(Candidates candidates) {
+		List<Nodes> sizes = candidates.sizes(this.preferred);
+		if (sizes.isEmpty()) {
+			return Optional.empty();
+		}
+		Layout usual = layOut(candidates, this.preferred, sizes.get(0));
+		Layout bestSize = improve(usual, candidates, this.preferred, sizes.subList(1, sizes.size()));
+		Layout best = bestSize;
+		for (Map<String, String> change : candidates.alternatives(this.open, usual)) {
+			if (mightImprove(best)) {
+				Answers answers = adjust(this.preferred, change);
+				best = improve(best, candidates, answers, candidates.sizes(answers));
+			}
+		}
+		if (best != bestSize) {
+			best = best.noting(LayoutNotices.otherSettings(judge(usual).orElseThrow(), judge(best).orElseThrow()));
+		}
+		return Optional.of(best);
+	}
+
+	/** Stops once no size could meet more. */
+	private Layout improve(Layout known, Candidates candidates, Answers answers, List<Nodes> sizes) {
+		Layout best = known;
+		for (Nodes size : sizes) {
+			if (!mightImprove(best)) {
+				break;
+			}
+			Layout next = layOut(candidates, answers, size);
+			if (isBetter(next, best)) {
+				best = next;
+			}
+		}
+		return best;
+	}
+
+	private boolean mightImprove(Layout layout) {
+		return judge(layout).filter(Trial::mightImprove).isPresent();
+	}
+
+	private boolean isBetter(Layout next, Layout best) {
+		Trial known = judge(best).orElseThrow();
+		return judge(next).filter((trial) -> Standing.isPreferred(trial, known) && trial.isSound()).isPresent();
+	}
+
+	/**
+	 * Some suggestions depend on the hosts, so they are corrected once those are known.
+	 */
+	private Layout layOut(Candidates candidates, Answers answers, Nodes size) {
+		Layout layout = candidates.layout(answers, size);
+		Map<String, String> corrections = this.open.corrections(layout);
+		return corrections.isEmpty() ? layout : candidates.layout(adjust(layout.advice().answers(), corrections), size);
+	}
+
+	/**
+	 * Returns the same object for the same change, so that the rules only evaluate it
+	 * once.
+	 */
+	private Answers adjust(Answers answers, Map<String, String> change) {
+		return this.adjusted.computeIfAbsent(List.of(answers, change), (key) -> answers.adjusted(change));
+	}
+
+	/**
+	 * Judges a layout on example hosts. Returns empty if the other settings rule it out.
+	 */
+	Optional<Trial> judge(Layout layout) {
+		return this.judged.computeIfAbsent(layout.advice(),
+				(advice) -> Trial.of(layout, advice.answers().derive() == Derive.ALL));
+	}
+
+}

@@ -1,0 +1,5 @@
+/** Chooses the cluster for a request. Start with {@link Planner}. */
+@NullMarked
+package dev.pghaadvisor.advice.planner;
+
+import org.jspecify.annotations.NullMarked;

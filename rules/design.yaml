@@ -62,7 +62,7 @@
   when: { availability: ["99.95", "99.99", "99.999"] }
   then: { favour: { design: full, weight: 9 } }
   lead: You have promised high availability, so a failure shouldn't leave your applications hanging.
-  because: Your availability target leaves little time for applications that wait for a timeout.
+  because: A strict SLA favours HAProxy, so that applications don't wait for a timeout. That is the source article's judgement, and our availability estimate hardly differs between the designs.
   sources: [article, judgement]
 - id: revenue-favours-full
   when: { criticality: [revenue] }

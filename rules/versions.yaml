@@ -20,7 +20,7 @@ questions:
     id: packages
     kind: circumstance
     later: upgrade
-    helps: [{ with: [replication], options: [pgdg], cost: 6 }]
+    helps: [{ with: [replication, rto], options: [pgdg], cost: 6 }]
     text: Where should the PostgreSQL packages come from?
     why: PGDG has every supported PostgreSQL version and the latest Patroni.
     options:

@@ -88,7 +88,7 @@
   because: A driver only checks whether a server is in recovery. To the driver, a replica that is minutes behind looks like any other.
   sources: [libpq]
 - id: debian-12-needs-the-old-api
-  when: { platform: [debian-12] }
+  when: { platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }
   then: { warn: { message: "On Debian 12, Patroni relies on etcd's outdated v2 API.", change: "Never change etcd to etcd3 in Patroni's config, and keep etcd below version 3.6." } }
   because: With etcd's v3 API, Patroni 3.0.2 lost committed transactions when a stale leader took back the lock, even in synchronous mode. With the v2 API, Patroni lost no transactions in the same tests. Moving to Debian 13 requires a new cluster anyway. PostgreSQL goes from version 15 to 17, and etcd's v3 API can't read v2 keys.
   sources: [etcd3-recording, drills, patroni-releases]

@@ -40,11 +40,13 @@
   label: Replication
   derive:
     from: criticality
-    note: from what an outage costs, your hosts and your platform
+    note: from your limit for data loss, what an outage costs, your hosts and your platform
     options: { business: strict, revenue: strict, mission-critical: strict }
     # Quorum commit needs Patroni 4, and strict mode a spare replica.
     # With zero loss, commits wait in any case, and the question above decides on strict mode.
+    # Existing clusters skip the first case, so the later ones still cover minutes.
     cases:
+      - { id: minutes-of-loss-need-no-waiting, when: { rpo: [minutes] }, then: by-need }
       - { when: { hosts: [one] }, then: by-need }
       - { when: { hosts: [two], etcd: [none] }, then: by-need }
       - { when: { criticality: [business, revenue, mission-critical], rpo: [minutes, seconds], platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }, then: sync }

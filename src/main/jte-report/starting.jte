@@ -4,6 +4,7 @@
 <%-- jte removes the indentation inside a loop, which YAML needs. --%>
 # Enter your answers and addresses, then run: java -jar pg-ha-advisor.jar bundle answers.yaml --output .
 # Every question also takes not-sure. "Later" says what a new value does to a running cluster.
+version: 2
 answers:
 @for(var answer : file.plan().advice().answers().all())
 ${"  "}# ${answer.question().text()} Later: ${FieldEffect.words(file.plan().advice().answers().questionnaire(), answer.question().id()).english()}.
@@ -13,8 +14,8 @@ ${"  "}#   ${option.id()}: ${option.label()}. ${option.meaning()}
 ${"  "}${answer.question().id()}: ${answer.option().id() + "\n"}
 @endfor
 inventory:
-${"  "}# recommended, simple or full
-${"  "}design: recommended
+${"  "}# Set simple or full to choose the design yourself.
+${"  "}# design: recommended
 ${"  "}# Without roles, the hosts get those of the recommended design in this order. Each host can also have:
 ${"  "}#   roles: a list of postgresql, etcd and haproxy
 @for(var field : InventoryFields.ofHost().subList(2, InventoryFields.ofHost().size()))

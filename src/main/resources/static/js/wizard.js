@@ -22,6 +22,18 @@
   on('sendError', () => say('network'));
   on('timeout', () => say('network'));
 
+  // A click states an answer, even the preselected one, for which browsers report no change.
+  document.addEventListener('click', ({ target }) => {
+    const field = target.type === 'radio' ? target.form?.elements.preselected : null;
+    const untouched = field?.value.split(' ') ?? [];
+    if (untouched.includes(target.name)) {
+      field.value = untouched.filter((name) => name !== target.name).join(' ');
+      if (target.defaultChecked) {
+        target.dispatchEvent(new Event('change', { bubbles: true }));
+      }
+    }
+  });
+
   // A typed size selects its range, and choosing a range clears the size.
   on('afterSettle', () => {
     const range = document.getElementById(`workload-${document.querySelector('[data-range]')?.dataset.range}`);

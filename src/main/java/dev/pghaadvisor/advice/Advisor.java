@@ -91,7 +91,7 @@ public final class Advisor {
 
 	/** Judges a cluster that is already planned. */
 	public Evaluation evaluate(ClusterPlan plan) {
-		return Evaluation.of(this.ruleBook, Assessment.of(plan), List.of());
+		return Evaluation.of(this.ruleBook, Assessment.of(plan), List.of(), Map.of());
 	}
 
 	public Effort effort() {
@@ -146,7 +146,7 @@ public final class Advisor {
 		ClusterPlan plan = builder.plan();
 		List<Finding> notices = new ArrayList<>(builder.notices(plan));
 		EarlierSuggestions.replicationNotice(intent, plan).ifPresent(notices::add);
-		return Evaluation.of(this.ruleBook, Assessment.of(plan), notices);
+		return Evaluation.of(this.ruleBook, Assessment.of(plan), notices, layout.get().causes());
 	}
 
 	/** Counts the targets that a new cluster would miss, without planning it in full. */
@@ -167,7 +167,7 @@ public final class Advisor {
 	public Recommendation assuming(Recommendation recommendation, TypedAssumptions typed) {
 		Assessment cluster = recommendation.assessment();
 		return (cluster == null || cluster.typed().equals(typed)) ? recommendation
-				: explain(Evaluation.of(this.ruleBook, cluster.assuming(typed), recommendation.evaluation().notices()));
+				: explain(recommendation.evaluation().withCluster(this.ruleBook, cluster.assuming(typed)));
 	}
 
 	private Recommendation explain(Evaluation evaluation) {
@@ -188,8 +188,8 @@ public final class Advisor {
 		SmallZip.refusal(plan).ifPresent((reason) -> {
 			throw new SmallZip.RefusedException(reason);
 		});
-		Evaluation small = Evaluation.of(this.ruleBook, recommendation.assess(SmallZip.plan(plan)),
-				recommendation.evaluation().notices());
+		Evaluation small = recommendation.evaluation()
+			.withCluster(this.ruleBook, recommendation.assess(SmallZip.plan(plan)));
 		return new Recommendation(small,
 				new Explanation(this.ruleBook, this.measurements, small, recommendation.evaluation(), this.effort));
 	}
@@ -203,7 +203,8 @@ public final class Advisor {
 		return explain(Evaluation.of(this.ruleBook,
 				recommendation.assess(Components.plan(plan.advice(), plan.shape(),
 						plan.inventory().withExampleAddresses(plan.shape()))),
-				recommendation.evaluation().notices().stream().map(LayoutNotices::anonymous).toList()));
+				recommendation.evaluation().notices().stream().map(LayoutNotices::anonymous).toList(),
+				recommendation.evaluation().causes()));
 	}
 
 }

@@ -1,10 +1,12 @@
 package dev.pghaadvisor.advice;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
+import dev.pghaadvisor.advice.layout.Cause;
+import dev.pghaadvisor.advice.layout.Subject;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.forecast.Requirements;
@@ -12,6 +14,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster for one request, and how well it does. Nothing here searches for
@@ -22,9 +25,10 @@ import dev.pghaadvisor.rules.RuleBook;
  * @param notices how the plan differs from the rules' advice
  * @param risks the warnings of the rules, the components and the forecasts
  * @param requirements the verdict on each requirement, or empty if the advice is blocked
+ * @param causes the reasons that the planner recorded
  */
 public record Evaluation(Advice advice, @Nullable Assessment assessment, List<Finding> notices, List<Finding> risks,
-		List<Requirement> requirements) {
+		List<Requirement> requirements, Map<Subject, Cause> causes) {
 
 	public Evaluation {
 		notices = List.copyOf(notices);
@@ -33,12 +37,30 @@ public record Evaluation(Advice advice, @Nullable Assessment assessment, List<Fi
 	}
 
 	static Evaluation blocked(Advice advice) {
-		return new Evaluation(advice, null, List.of(), advice.warnings(), List.of());
+		return new Evaluation(advice, null, List.of(), advice.warnings(), List.of(), Map.of());
 	}
 
-	static Evaluation of(RuleBook book, Assessment cluster, List<Finding> notices) {
+	static Evaluation of(RuleBook book, Assessment cluster, List<Finding> notices, Map<Subject, Cause> causes) {
 		return new Evaluation(cluster.plan().advice(), cluster, notices,
-				PlanWarnings.of(book, cluster, Requirements.statuses(cluster)), Requirements.of(cluster));
+				PlanWarnings.of(book, cluster, Requirements.statuses(cluster)), Requirements.of(cluster), causes);
+	}
+
+	/** Judges a variant of the same cluster. */
+	Evaluation withCluster(RuleBook book, Assessment variant) {
+		return of(book, variant, this.notices, this.causes);
+	}
+
+	/** What the plan decides about a subject, and why. The advice must not be blocked. */
+	public PlanDecision decision(Subject subject) {
+		return PlanDecision.of(subject, Objects.requireNonNull(plan()), this.causes);
+	}
+
+	/** The status that a requirement would have if the user had stated its answer. */
+	public Requirement.Status statusIfStated(Requirement requirement) {
+		if (requirement.scored() || this.assessment == null) {
+			return requirement.status();
+		}
+		return Requirements.statuses(this.assessment).getOrDefault(requirement.question(), Requirement.Status.MISSED);
 	}
 
 	/** The cluster, or null if the advice is blocked. */

@@ -7,9 +7,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-import org.springframework.util.function.SingletonSupplier;
-
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Requirement;
@@ -19,11 +16,15 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Counterfactual;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Rule;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.text.Message;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The alternatives to an {@link Evaluation}. Each part considers other clusters, so it is
@@ -63,7 +64,7 @@ public final class Explanation {
 		Advice advice = evaluation.advice();
 		// If the design is already fixed, different answers can't change it.
 		this.counterfactuals = SingletonSupplier
-			.of(() -> advice.given().isPresent() ? List.of() : List.copyOf(book.counterfactuals(advice.answers())));
+			.of(() -> advice.given().isPresent() ? List.of() : findCounterfactuals(advice));
 		Assessment cluster = evaluation.assessment();
 		this.smallZip = cluster != null && cluster.shape().platform().smallZip();
 		if (cluster == null) {
@@ -77,14 +78,15 @@ public final class Explanation {
 		}
 		Supplier<Settings> others = SingletonSupplier
 			.of(() -> book.settings(advice.answers(), cluster.shape().design().other()));
-		this.otherDesign = SingletonSupplier.of(() -> OtherDesign.of(cluster, others.get()));
+		Assessment whole = Objects.requireNonNull(full.assessment());
+		TradeOffs alternatives = new TradeOffs(book, full, new Trial(whole), new Trials(book, whole, effort));
+		this.otherDesign = SingletonSupplier.of(() -> OtherDesign.of(cluster, others.get(), alternatives));
 		this.ownForecast = SingletonSupplier
 			.of(() -> Optional.of(measurements.designForecast(cluster, cluster.plan().balancer())));
 		this.otherForecast = SingletonSupplier.of(() -> otherDesign().map((other) -> measurements.designForecast(other,
 				other.shape().entry().balanced() ? others.get().value(Balancer.CHOICE).orElse(null) : null)));
 		this.sizeOptions = SingletonSupplier.of(() -> SizeOptions.of(cluster, others.get()));
-		Assessment whole = Objects.requireNonNull(full.assessment());
-		this.tradeOffs = new TradeOffs(book, full, new Trial(whole), new Trials(book, whole, effort));
+		this.tradeOffs = alternatives;
 		this.remedies = new Remedies(this.tradeOffs);
 	}
 
@@ -121,14 +123,65 @@ public final class Explanation {
 		return this.ownForecast.get();
 	}
 
-	/** The same cluster in the other design, if the answers allow that design. */
+	/** The other design's cluster, if that design can work. */
 	public Optional<Assessment> otherDesign() {
 		return this.otherDesign.get();
 	}
 
-	/** The design for other answers, or null if they rule out both. */
-	public @Nullable Design design(Answers others) {
-		return this.book.design(others);
+	/** The rules name the changes, and the planner has the last word on each. */
+	private List<Counterfactual> findCounterfactuals(Advice advice) {
+		Design design = advice.design();
+		Answers answers = advice.answers();
+		if (design == null) {
+			return List.copyOf(this.book.counterfactuals(answers));
+		}
+		Stream<Map<String, String>> changes = advice.has(Effect.Prevail.class) ? otherOptionsOfDecidingNeed(advice)
+				: this.book.counterfactuals(answers).stream().map(Counterfactual::change);
+		return changes.filter((change) -> leadsTo(design.other(), answers, change))
+			.map((change) -> new Counterfactual(change, design.other()))
+			.toList();
+	}
+
+	private Stream<Map<String, String>> otherOptionsOfDecidingNeed(Advice advice) {
+		return advice.findings()
+			.stream()
+			.filter((finding) -> finding.effect() instanceof Effect.Prevail)
+			.flatMap((finding) -> finding.answers().keySet().stream())
+			.flatMap((id) -> this.book.questionnaire()
+				.question(id)
+				.options()
+				.stream()
+				.map((option) -> Map.of(id, option.id())));
+	}
+
+	/** Returns whether a change of the answers gives a new cluster this design. */
+	public boolean leadsTo(Design design, Answers answers, Map<String, String> change) {
+		if (this.book.design(answers, change) != design) {
+			return false;
+		}
+		// The simple design can still lose for being slower, which takes a search to find out.
+if (design == Design.FULL || this.tradeOffs == null || !this.tradeOffs.current().mightDependOnDesign()) {
+return true;
+}
+return this.tradeOffs.trials()
+			.of(change, Map.of())
+			.filter((trial) -> trial.nodes().design() == design)
+			.isPresent();
+	}
+
+	/** The rules that take a side, but that a stronger one removed from the advice. */
+	public List<Finding> overruled(Advice advice) {
+		return this.book.overruled(advice);
+	}
+
+	/** Another replication mode, if it meets the same requirements. */
+	public Optional<Remedy> otherMode(String mode) {
+		return Optional.ofNullable(this.tradeOffs).flatMap((all) -> all.otherMode(mode));
+	}
+
+	/** A smaller cluster of the same design, if it meets the same requirements. */
+	public Optional<Remedy> fewerMachines() {
+		return Optional.ofNullable(this.tradeOffs).flatMap(TradeOffs::fewerMachines);
 	}
 
 	/** Every size that the answers allow, smallest first. */

@@ -2,10 +2,16 @@ package dev.pghaadvisor.advice;
 
 import java.util.Optional;
 
+import dev.pghaadvisor.advice.layout.Cause;
+import dev.pghaadvisor.advice.layout.Sizes;
+import dev.pghaadvisor.advice.layout.Subject;
+import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.ClusterFacts;
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
+import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Nodes;
@@ -14,32 +20,53 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Settings;
 
-/**
- * The same databases and etcd members with or without HAProxy, so that a comparison shows
- * only what HAProxy changes.
- */
+/** The cluster that a report compares its own with. */
 final class OtherDesign {
 
 	private OtherDesign() {
 	}
 
 	/**
-	 * Returns empty if the answers or the hosts rule that design out.
+	 * Returns empty if the other design can't work.
 	 * @param others the rules' settings for that design
 	 */
-	static Optional<Assessment> of(Assessment cluster, Settings others) {
+	static Optional<Assessment> of(Assessment cluster, Settings others, TradeOffs tradeOffs) {
 		Shape own = cluster.shape();
 		Nodes ruled = others.value(Footprint.CHOICE).nodes();
 		if (own.single() || ruled.single() || ruled.design() == own.design()) {
 			return Optional.empty();
 		}
+		boolean ownHosts = tradeOffs.now().decision(Subject.MACHINES).cause() instanceof Cause.ByRequest;
+		Optional<Trial> linked = ownHosts ? Optional.empty() : tradeOffs.inDesign(ruled.design());
+		if (linked.isPresent()) {
+			return linked.filter((trial) -> !trial.nodes().single()).map((trial) -> asLinked(cluster, trial.sketch()));
+		}
+		// Without a link to follow, only HAProxy is added or removed.
 		Nodes nodes = (own.design() == Design.FULL) ? own.nodes().withoutProxies()
 				: own.nodes().withProxies(ruled.dedicated(Role.HAPROXY));
-		Shape shape = new Shape(nodes, others.value(ClientAccess.CHOICE), own.platform(), own.placement(),
+		ClientAccess entry = others.value(ClientAccess.CHOICE);
+		if (entry == ClientAccess.KEEPALIVED && nodes.dedicated(Role.HAPROXY) == 0
+				&& cluster.plan().advice().answers().is("network", "routed")) {
+			return Optional.empty();
+		}
+		return Optional.of(assess(cluster, nodes, others, cluster.facts().synchronous()));
+	}
+
+	/** The link keeps the hosts that the user has entered. */
+	private static Assessment asLinked(Assessment cluster, ClusterPlan linked) {
+		Nodes nodes = linked.shape().nodes();
+		if (!cluster.plan().inventory().isExample()) {
+			nodes = Sizes.forHosts(linked.advice(), nodes.design(), nodes, cluster.plan().hosts().size()).orElse(nodes);
+		}
+		return assess(cluster, nodes, linked.advice().settings(), linked.synchronous());
+	}
+
+	private static Assessment assess(Assessment cluster, Nodes nodes, Settings settings, Synchronous mode) {
+		Shape own = cluster.shape();
+		Shape shape = new Shape(nodes, settings.value(ClientAccess.CHOICE), own.platform(), own.placement(),
 				own.addOns());
-		ClusterFacts facts = cluster.facts();
-		return Optional.of(cluster.on(ClusterFacts.of(shape, PatroniTimers.of(others), facts.synchronous(),
-				others.value(PostgresSettings.REPLICATION_TIMEOUT), facts.probes())));
+		return cluster.on(ClusterFacts.of(shape, PatroniTimers.of(settings), mode,
+				settings.value(PostgresSettings.REPLICATION_TIMEOUT), cluster.facts().probes()));
 	}
 
 }

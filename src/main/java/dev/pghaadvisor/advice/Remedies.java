@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.Requirement;
+import dev.pghaadvisor.forecast.Requirements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Reads;
@@ -73,31 +74,59 @@ final class Remedies {
 			oneRoleMore().keySet().forEach((nodes) -> layouts.add(new Built(nodes, this.plan.shape().entry()).toMap()));
 		}
 		layouts.add(Map.of());
+		Design other = this.plan.shape().design().other();
+		Map<String, String> otherDesign = Map.of(Built.DESIGN, other.id());
+		boolean withinReach = isWithinReach(question);
+		if (withinReach && this.plan.advice().allows(other)) {
+			layouts.add(otherDesign);
+		}
 		Predicate<Trial> meets = (trial) -> trial.meets(question) && this.tradeOffs.compare(trial) < 0;
 		for (Predicate<Trial> good : List
 			.of(meets.and((trial) -> this.tradeOffs.current().missed().containsAll(trial.missed())), meets)) {
-			if (!own && this.plan.shape().design() == Design.SIMPLE && trial(Map.of(), Map.of()).filter(good).isEmpty()
-					&& trial(Map.of(), Map.of(Built.DESIGN, Design.FULL.id())).filter(good)
-						.filter((trial) -> trial.nodes().hosts() <= this.plan.hosts().size() && trial.isSound())
-						.isPresent()) {
-				return Optional.of(new Remedy(Message.of("remedy.full-design"), Map.of(), List.of()));
-			}
+
 			for (Map<String, String> layout : layouts) {
 				Optional<Map<String, String>> change = smallest(levers(question), layout, good);
 				if (change.isPresent()) {
-					return Optional.of(remedy(question, change.get(), trial(change.get(), layout).orElseThrow(), own));
+					return Optional.of(remedy(question, change.get(), trial(change.get(), layout).orElseThrow(), own,
+							layout.equals(otherDesign)));
 				}
 			}
 		}
 		Map<String, String> kept = own ? same : Map.of();
-		if (question.equals("rto") && this.plan.synchronous().quorum()
-				&& this.book.questionnaire().offers(FASTER_MODE)) {
-			Optional<Trial> faster = trial(FASTER_MODE, kept).filter(meets.and(Trial::isSound));
-			if (faster.isPresent()) {
-				return Optional.of(remedy(question, FASTER_MODE, faster.get(), own));
+		for (Map<String, String> change : withinReach ? lastResorts(question) : List.<Map<String, String>>of()) {
+			Optional<Trial> trial = trial(change, kept).filter(meets.and(Trial::isSound));
+			if (trial.isPresent()) {
+				return Optional.of(remedy(question, change, trial.get(), own, false));
 			}
 		}
 		return requirement.missed() ? Optional.of(lowered(question, kept, meets)) : Optional.empty();
+	}
+
+	/**
+	 * Returns false if no layout or mode could meet a requirement, even with every lever
+	 * pulled.
+	 */
+	private boolean isWithinReach(String question) {
+		return trial(pulled(levers(question)), Map.of())
+			.map((best) -> best.meets(question) || Requirements.isWithinReach(question, best.assessment()))
+			.orElse(true);
+	}
+
+	/** One lever can undo another's gain, so each is also tried alone. */
+	private List<Map<String, String>> lastResorts(String question) {
+		List<Map<String, String>> changes = new ArrayList<>();
+		levers(question).forEach((id, options) -> options.forEach((option) -> changes.add(Map.of(id, option))));
+		if (question.equals("rto") && this.plan.synchronous().quorum()
+				&& this.book.questionnaire().offers(FASTER_MODE)) {
+			changes.add(FASTER_MODE);
+		}
+		return changes;
+	}
+
+	private static Map<String, String> pulled(Map<String, List<String>> levers) {
+		Map<String, String> change = new HashMap<>();
+		levers.forEach((id, options) -> change.put(id, options.get(options.size() - 1)));
+		return change;
 	}
 
 	/**
@@ -141,14 +170,16 @@ final class Remedies {
 		if (requirement.equals("rto") && (!this.plan.synchronous().on() || this.plan.synchronous().quorum())) {
 			levers.remove("replication");
 		}
+		if (requirement.equals("rto") && this.plan.shape().platform().hasQuorumCommit()) {
+			levers.remove("packages");
+		}
 		return levers;
 	}
 
 	/** Pulls every lever, then releases each as far as possible, the dearest first. */
 	private Optional<Map<String, String>> smallest(Map<String, List<String>> levers, Map<String, String> layout,
 			Predicate<Trial> good) {
-		Map<String, String> change = new HashMap<>();
-		levers.forEach((id, options) -> change.put(id, options.get(options.size() - 1)));
+		Map<String, String> change = pulled(levers);
 		if (trial(change, layout).filter(good).isEmpty()) {
 			return Optional.empty();
 		}
@@ -168,13 +199,13 @@ final class Remedies {
 		return this.tradeOffs.trials().of(change, layout);
 	}
 
-	private Remedy remedy(String question, Map<String, String> change, Trial trial, boolean own) {
+	private Remedy remedy(String question, Map<String, String> change, Trial trial, boolean own, boolean otherDesign) {
 		Nodes nodes = trial.nodes();
 		boolean answered = !change.isEmpty();
 		if (this.tradeOffs.onlyRaisesTheLimit(change, trial)) {
 			return new Remedy(Message.of("remedy.raise-limit"), Map.of(), List.of());
 		}
-		if (!nodes.equals(this.plan.shape().nodes()) && (own || !answered)) {
+		if (!nodes.equals(this.plan.shape().nodes()) && (own || otherDesign || !answered)) {
 			Message layout = Message.of("remedy." + nodes.design().id(), nodes.hosts(), nodes.databases());
 			return new Remedy(
 					Message.of(answered ? "remedy.layout-and-action" : "remedy.layout",

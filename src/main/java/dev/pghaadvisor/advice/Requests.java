@@ -3,8 +3,10 @@ package dev.pghaadvisor.advice;
 import java.util.Map;
 
 import dev.pghaadvisor.advice.earlier.EarlierRequests;
+import dev.pghaadvisor.advice.intent.ImpliedAnswers;
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.rules.RuleBook;
 
 /** The only way from a raw request to the {@link Intent} that the planner reads. */
@@ -15,7 +17,10 @@ final class Requests {
 
 	static Intent read(RuleBook book, Map<String, String> answers, Map<String, ?> inventory) {
 		Intent intent = Intent.of(Answers.of(book.questionnaire(), answers), inventory);
-		return EarlierRequests.convert(book, intent);
+		if (intent.answers().version() == RequestVersion.UNSTATED) {
+			return EarlierRequests.convert(book, intent);
+		}
+		return ImpliedAnswers.addTo(intent);
 	}
 
 }

@@ -11,10 +11,8 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.layout.Standing;
 import dev.pghaadvisor.advice.layout.Trial;
-import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Nodes;
@@ -37,8 +35,8 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 	 * things worse.
 	 */
 	Optional<List<Message>> ofFix(Finding warning) {
-		Map<String, String> layout = hasOwnLayout() ? Built.of(plan().shape()).toMap() : Map.of();
-		return this.trials.of(warning.effect().fix(), layout)
+
+		return this.trials.of(warning.effect().fix(), keptLayout())
 			.filter((trial) -> !onlyRaisesTheLimit(warning.effect().fix(), trial))
 			.map(this::outcome)
 			.filter((then) -> then.warnings().stream().noneMatch((one) -> one.rule().equals(warning.rule())))
@@ -77,7 +75,7 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 	/** Returns whether a change of the host limit leaves the cluster as it is. */
 	boolean onlyRaisesTheLimit(Map<String, String> change, Trial trial) {
 		return change.keySet().equals(Set.of("hosts")) && trial.nodes().equals(this.current.nodes())
-				&& machines(trial.sketch()) == machines(plan())
+				&& trial.machines() == this.current.machines()
 				&& trial.sketch().synchronous().equals(plan().synchronous());
 	}
 
@@ -93,18 +91,63 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 			return Optional.empty();
 		}
 		return this.trials.of(change, Map.of())
-			.filter((trial) -> trial.meets("layers") && machines(trial.sketch()) > machines(plan()))
+			.filter((trial) -> trial.meets("layers") && trial.machines() > this.current.machines())
 			.map((trial) -> new Remedy(Stream.of(Role.ETCD, Role.HAPROXY)
 				.filter((role) -> nodes.has(role) && nodes.roles().get(0).contains(role))
 				.map((role) -> Message.of("why-hosts." + role.id()))
 				.reduce(Message.NONE, Message::then), change, of(trial)));
 	}
 
+	private Map<String, String> keptLayout() {
+		return hasOwnLayout() ? Built.of(plan().shape()).toMap() : Map.of();
+	}
+
+	/** Another replication mode, if that meets as much. */
+	Optional<Remedy> otherMode(String mode) {
+		Map<String, String> change = Map.of("replication", mode);
+		return asGood(change, keptLayout())
+			.filter((trial) -> !trial.sketch().synchronous().equals(plan().synchronous()))
+			.map((trial) -> new Remedy(Message.of("offer.replication." + mode), change, of(trial)));
+	}
+
+	/** The same design on fewer machines, if those meet as much. */
+	Optional<Remedy> fewerMachines() {
+		if (hasOwnLayout()) {
+			return Optional.empty();
+		}
+		for (HostsAvailable limit : List.of(HostsAvailable.THREE, HostsAvailable.FIVE)) {
+			Map<String, String> change = Map.of(HostsAvailable.CHOICE.id(), limit.id());
+			Optional<Trial> smaller = asGood(change, Map.of())
+				.filter((trial) -> trial.nodes().design() == plan().shape().design()
+						&& trial.nodes().hosts() < plan().hosts().size() && !trial.isLessDurableThan(this.current));
+			if (smaller.isPresent()) {
+				Message words = Message.of("offer.fewer-machines", smaller.get().machines(), this.current.machines());
+				return Optional.of(new Remedy(words, change, of(smaller.get())));
+			}
+		}
+		return Optional.empty();
+	}
+
+	private Optional<Trial> asGood(Map<String, String> change, Map<String, String> layout) {
+		if (!this.book.questionnaire().offers(change)) {
+			return Optional.empty();
+		}
+		return this.trials.of(change, layout).filter((trial) -> trial.meetsAsMuchAs(this.current));
+	}
+
+	/** The cluster behind the link to a design, or empty if the answers rule it out. */
+	Optional<Trial> inDesign(Design design) {
+		if (!plan().advice().allows(design)) {
+			return Optional.empty();
+		}
+		return this.trials.of(Map.of(), Map.of(Built.DESIGN, design.id()))
+			.filter((trial) -> trial.nodes().design() == design);
+	}
+
 	/** The user asks for the design, so losing HAProxy isn't a cost. */
 	Optional<List<Message>> switchTo(Design design) {
-		return this.trials.of(Map.of(), Map.of(Built.DESIGN, design.id()))
-			.filter((trial) -> trial.nodes().design() == design && compare(trial) <= 0
-					&& this.current.unmet().containsAll(trial.unmet()))
+		return inDesign(design)
+			.filter((trial) -> compare(trial) <= 0 && this.current.unmet().containsAll(trial.unmet()))
 			.map((trial) -> of(trial).stream().filter((cost) -> !cost.key().equals("trade.haproxy")).toList());
 	}
 
@@ -145,7 +188,7 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 		if (plan().shape().addOns().backedUp() && !after.shape().addOns().backedUp()) {
 			costs.add(Message.of("verdict.backups.lacking"));
 		}
-		costs.addAll(figures(then.trial().assessment()));
+		costs.addAll(figures(then.trial()));
 		// One server has every risk of a cluster, only without these warnings.
 		if (plan().shape().single()) {
 			return costs;
@@ -159,22 +202,18 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 		return costs.stream().distinct().toList();
 	}
 
-	private List<Message> figures(Assessment after) {
+	private List<Message> figures(Trial after) {
 		List<Message> costs = new ArrayList<>();
 		OutageBound before = this.current.assessment().outage();
-		OutageBound outage = after.outage();
+		OutageBound outage = after.assessment().outage();
 		if (!before.unbounded() && !outage.unbounded() && outage.seconds() > before.seconds() + SAME_OUTAGE_SECONDS) {
 			costs.add(Message.of("trade.outage", outage.seconds(), before.seconds()));
 		}
 
-		if (machines(after.plan()) > machines(plan())) {
-			costs.add(Message.of("trade.machines", machines(after.plan()), machines(plan())));
+		if (after.machines() > this.current.machines()) {
+			costs.add(Message.of("trade.machines", after.machines(), this.current.machines()));
 		}
 		return costs;
-	}
-
-	private static int machines(ClusterPlan plan) {
-		return OtherSite.of(plan).map(OtherSite::total).orElse(plan.allHosts().size());
 	}
 
 	private record Outcome(Trial trial, List<Finding> warnings) {

@@ -153,7 +153,8 @@ public final class Requirements {
 		}
 		OutageBound bound = this.cluster.outage();
 		if (this.plan.hasStandbyServer() && this.answers.get(Team.CHOICE) != Team.NONE) {
-			add("rto", Status.MET, "promotion", SingleServer.PROMOTION_MINUTES);
+			add("rto", Status.MET, (this.answers.get(Team.CHOICE) == Team.GENERALIST) ? "office-hours" : "promotion",
+					SingleServer.PROMOTION_MINUTES);
 		}
 		else if (bound.unbounded()) {
 			add("rto", Status.NOT_COVERED, "manual");

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.yaml.Nearest;
@@ -62,7 +63,8 @@ public final class Answers {
 			Map<String, String> adjustments) {
 		List<InputError> errors = new ArrayList<>();
 		raw.forEach((id, option) -> {
-			if (errors.size() < MAX_ERRORS && !questionnaire.asks(id) && !id.equals(Derive.KEY)) {
+			if (errors.size() < MAX_ERRORS && !questionnaire.asks(id) && !id.equals(Derive.KEY)
+					&& !id.equals(RequestVersion.KEY)) {
 				List<String> ids = questionnaire.questions().stream().map(Question::id).toList();
 				errors.add(new InputError(shown(id), "This question doesn't exist" + nearest(id, ids), ids));
 			}
@@ -115,9 +117,16 @@ public final class Answers {
 	}
 
 	private static Derive derive(Questionnaire questionnaire, Map<String, String> raw, List<InputError> errors) {
-		String typed = raw.get(Derive.KEY);
-		if (typed == null || questionnaire.asks(Derive.KEY)) {
+		Optional<RequestVersion> version = RequestVersion.among(raw, questionnaire);
+		if (version.isEmpty()) {
+			errors.add(RequestVersion.UNKNOWN);
+		}
+		if (questionnaire.asks(Derive.KEY)) {
 			return Derive.NONE;
+		}
+		String typed = raw.get(Derive.KEY);
+		if (typed == null) {
+			return version.equals(Optional.of(RequestVersion.TWO)) ? Derive.ALL : Derive.NONE;
 		}
 		return Named.find(Derive.class, typed).orElseGet(() -> {
 			errors.add(new InputError(Derive.KEY, "'" + shown(typed) + "' isn't an option",
@@ -157,6 +166,10 @@ public final class Answers {
 		return this.adjustments.containsKey(question) ? read(answer.question(), this.raw.get(question)) : answer;
 	}
 
+	public RequestVersion version() {
+		return RequestVersion.among(this.raw, this.questionnaire).orElseThrow();
+	}
+
 	public Derive derive() {
 		return this.derive;
 	}
@@ -193,20 +206,16 @@ public final class Answers {
 		return Collections.unmodifiableList(this.all);
 	}
 
-	/** Returns the shortest request that leads to these answers. */
+	/**
+	 * Returns the request that leads to these answers. It keeps a stated answer that
+	 * equals the default.
+	 */
 	public Map<String, String> given() {
 		Map<String, String> given = new LinkedHashMap<>();
-		Map<String, String> settled = settled();
 		for (Answer answer : this.all) {
-			String id = answer.question().id();
-			if (answer.source() == AnswerSource.CHANGED) {
-				given.put(id, this.raw.getOrDefault(id, Question.NOT_SURE));
-			}
-			else if (answer.source() == AnswerSource.GIVEN && derives(id)) {
-				given.put(id, answer.option().id());
-			}
-			else if (answer.source() != AnswerSource.DERIVED && settled.containsKey(id)) {
-				given.put(id, settled.get(id));
+			String stated = this.raw.get(answer.question().id());
+			if (stated != null) {
+				given.put(answer.question().id(), stated);
 			}
 		}
 		if (this.derive == Derive.ALL) {
@@ -257,6 +266,13 @@ public final class Answers {
 	public Answers knowing(Map<String, String> facts) {
 		return (this.derive == Derive.ALL) ? of(this.questionnaire, this.raw, Map.copyOf(facts), this.adjustments)
 				: this;
+	}
+
+	/**
+	 * Derives the omitted answers again, without one of the named cases in wizard.yaml.
+	 */
+	public Answers withoutCase(String id) {
+		return of(this.questionnaire.withoutCase(id), this.raw, this.facts, this.adjustments);
 	}
 
 	/** The options that suggestions follow. */

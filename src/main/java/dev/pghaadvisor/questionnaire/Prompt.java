@@ -58,8 +58,12 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 
 	}
 
-	/** The option to suggest if every condition holds. */
-	public record Case(Map<String, List<String>> when, String then) {
+	/**
+	 * The option to suggest if every condition holds.
+	 *
+	 * @param id a name by which code can leave the case out (can be empty)
+	 */
+	public record Case(@JsonSetter(nulls = Nulls.AS_EMPTY) String id, Map<String, List<String>> when, String then) {
 
 		boolean holds(Map<String, String> options) {
 			for (Map.Entry<String, List<String>> one : this.when.entrySet()) {
@@ -76,6 +80,12 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 		return new Prompt(question.id(), Optional.empty(), "", Map.of(), Map.of(), Optional.empty());
 	}
 
+	Prompt withoutCase(String id) {
+		Optional<Derivation> others = this.derive.map((way) -> new Derivation(way.from(), way.note(), way.options(),
+				way.onRequest(), way.cases().stream().filter((one) -> !one.id().equals(id)).toList()));
+		return new Prompt(this.question, this.place, this.label, this.when, this.open, others);
+	}
+
 	public boolean isAt(Place wanted) {
 		return this.place.orElse(Place.DETAIL) == wanted;
 	}
@@ -85,14 +95,16 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 	 * answered it.
 	 */
 	public boolean matters(Answers answers) {
-		return answers.given().containsKey(this.question) || this.when.entrySet()
+		boolean overridden = answers.isAsked(this.question)
+				&& (answers.derives(this.question) || answers.settled().containsKey(this.question));
+		return overridden || this.when.entrySet()
 			.stream()
 			.allMatch((condition) -> condition.getValue().contains(answers.option(condition.getKey())));
 	}
 
 	/** Returns whether these answers make the question too important to stay folded. */
 	public boolean isOpen(Answers answers) {
-		return !this.open.isEmpty() && new Case(this.open, "").holds(answers.options());
+		return !this.open.isEmpty() && new Case("", this.open, "").holds(answers.options());
 	}
 
 	/**

@@ -83,4 +83,8 @@ public final class Questionnaire {
 		return question;
 	}
 
+	Questionnaire withoutCase(String id) {
+		return new Questionnaire(this.sections, this.prompts.stream().map((prompt) -> prompt.withoutCase(id)).toList());
+	}
+
 }

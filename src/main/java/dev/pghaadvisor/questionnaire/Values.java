@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,7 +31,10 @@ public final class Values<T> {
 
 	private final Function<String, String> hint;
 
-	private Values(Function<String, Optional<T>> reader, Function<String, String> hint) {
+	/** A search reads the few words of the rule files many times. */
+private final Map<String, Optional<T>> known = new ConcurrentHashMap<>();
+
+private Values(Function<String, Optional<T>> reader, Function<String, String> hint) {
 		this.reader = reader;
 		this.hint = hint;
 	}
@@ -92,7 +96,7 @@ public final class Values<T> {
 
 	/** Parses a value from a rule file. Returns empty if the value is unsupported. */
 	public Optional<T> read(String word) {
-		return this.reader.apply(word);
+		return this.known.computeIfAbsent(word, this.reader);
 	}
 
 	/** Returns a hint to append to the error for an unsupported value. */

@@ -4,14 +4,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-import org.jspecify.annotations.Nullable;
-
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Section;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Words;
+import dev.pghaadvisor.text.Message;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules that fired for or against a design, in the order in which the judge applies
@@ -21,7 +22,7 @@ record Arguments(Advice advice) {
 
 	/** An earlier effect overrules every later one. */
 	private static final List<Class<? extends Effect>> PRECEDENCE = List.of(Effect.ManualFailover.class,
-			Effect.RequireFull.class, Effect.SimpleSuffices.class, Effect.Favour.class);
+			Effect.Prevail.class, Effect.RequireFull.class, Effect.SimpleSuffices.class, Effect.Favour.class);
 
 	List<Finding> all() {
 		return this.advice.findings().stream().filter((one) -> one.effect().side().isPresent()).toList();
@@ -33,8 +34,16 @@ record Arguments(Advice advice) {
 
 	/** A rule belongs to the topic of its first condition. */
 	Section topic(Finding finding) {
+		return topic(finding.answers().keySet().stream().findFirst().orElse(""));
+	}
+
+	/**
+	 * The drivers are asked about beside the reads, but decide like the rest of the
+	 * environment.
+	 */
+	Section topic(String question) {
 		List<Section> sections = this.advice.answers().questionnaire().sections();
-		String first = finding.answers().keySet().stream().findFirst().orElse("");
+		String first = question.equals("drivers") ? "network" : question;
 		return sections.stream()
 			.filter((section) -> section.questions().stream().map(Question::id).anyMatch(first::equals))
 			.findFirst()
@@ -55,6 +64,19 @@ record Arguments(Advice advice) {
 	Optional<Finding> deciding() {
 		return strongest(this.advice.ruled()).filter((one) -> this.advice.design() == this.advice.ruled())
 			.filter((one) -> !isWeight(one) || lean(all()) != 0);
+	}
+
+	/** Weights only outweigh each other. Anything stronger overrules the other side. */
+	boolean isOverruled(Finding finding) {
+		Design winner = this.advice.ruled();
+		return finding.effect().side().equals(Optional.of(winner.other()))
+				&& strongest(winner).filter((one) -> !isWeight(one)).isPresent();
+	}
+
+	/** A finding's reason, with its key. */
+	static Message because(Finding finding) {
+		Words words = finding.words();
+		return (words != null) ? words.because() : ReportView.ofRule(finding.rule(), "because", finding.because());
 	}
 
 	static boolean isWeight(Finding finding) {

@@ -10,7 +10,9 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.StandbySize;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
@@ -68,9 +70,23 @@ final class Contrasts {
 		if (other == null) {
 			return text("machines", shape.nodes().hosts() + (shape.extraBackupHost() ? 1 : 0), shape.services());
 		}
-		Shape standby = shape.forStandby(other.beside(shape.nodes())).withoutBackups();
+		Shape standby = shape.forStandby(standbyNodes(shape, other)).withoutBackups();
 		return text("machines", shape.nodes().hosts() + standby.nodes().hosts() + other.backupHosts(),
 				shape.withoutBackups().services() + standby.services() + other.backupHosts());
+	}
+
+	/**
+	 * A standby cluster has the first site's design, even if it has a size of its own.
+	 */
+	private static Nodes standbyNodes(Shape first, OtherSite other) {
+		Nodes own = other.shape().nodes();
+		if (own.single() || first.design() == other.own().shape().design()) {
+			return own;
+		}
+		if (other.own().advice().settings().value(StandbySize.CHOICE) == StandbySize.SAME) {
+			return other.beside(first.nodes());
+		}
+		return (first.design() == Design.FULL) ? own.withoutProxies().withProxies(0) : own.withoutProxies();
 	}
 
 }

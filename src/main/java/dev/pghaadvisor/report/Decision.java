@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-
-import org.jspecify.annotations.Nullable;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Remedy;
@@ -20,6 +19,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.text.Messages;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a report opens with: whether the cluster meets each requirement, and what to
@@ -75,16 +75,29 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	 * @param status met, missed, not-covered or consequence
 	 * @param fix the answers that the remedy leads up to
 	 * @param need the answer that asks for it (since schema 16)
+	 * @param consequence whether this is a default that the other answers rule out
+	 * @param ifStated the status if the user had stated the answer (since schema 17)
 	 */
 	public record Verdict(String question, Message title, String status, Message reason, @Nullable Remedy remedy,
-			ReportView.@Nullable Fix fix, @Nullable Said need) {
+			ReportView.@Nullable Fix fix, @Nullable Said need, Boolean consequence, @Nullable String ifStated) {
+
+		public Verdict {
+			consequence = Boolean.TRUE.equals(consequence) || status.equals(Requirement.Status.CONSEQUENCE.id());
+		}
+
+		private Verdict withReleasedStatus() {
+			String released = scored() ? this.status
+					: Objects.requireNonNullElse(this.ifStated, Requirement.Status.MISSED.id());
+			return new Verdict(this.question, this.title, released, this.reason, this.remedy, this.fix, this.need,
+					this.consequence, this.ifStated);
+		}
 
 		public boolean met() {
 			return this.status.equals(Requirement.Status.MET.id());
 		}
 
 		boolean scored() {
-			return !this.status.equals(Requirement.Status.CONSEQUENCE.id());
+			return !this.consequence;
 		}
 
 		public Message label() {
@@ -167,10 +180,10 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		Map<String, String> query = new HashMap<>(recommendation.given());
 		query.put(Built.DESIGN, design.id());
 		// Beside a miss, its remedy matters more than a design that misses it too.
-		Optional<List<Message>> costs = (recommendation.missed() > 0) ? Optional.empty()
-				: recommendation.explanation().switchTo(design);
-		String key = recommendation.requirements().stream().filter(Requirement::scored).allMatch(Requirement::met)
-				? "decision.both-meet" : "decision.both-meet-the-same";
+		boolean misses = recommendation.requirements().stream().anyMatch((one) -> one.missed() || !one.scored());
+		Optional<List<Message>> costs = misses ? Optional.empty() : recommendation.explanation().switchTo(design);
+		String key = recommendation.requirements().stream().allMatch(Requirement::met) ? "decision.both-meet"
+				: "decision.both-meet-the-same";
 		return new OtherDesign(Message.of("decision.take-" + design.id()), ReportView.query(query),
 				costs.isPresent() ? Message.of(key) : null, costs.orElse(List.of()));
 	}
@@ -185,7 +198,8 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 						|| verdicts.stream().noneMatch((earlier) -> way.equals(earlier.remedy())));
 			verdicts.add(new Verdict(one.question(), Message.of("requirement." + one.question()), one.status().id(),
 					one.reason(), remedy.orElse(null), remedy.map((way) -> fix(way, recommendation)).orElse(null),
-					Said.of(recommendation.advice().answers().unadjusted(one.question()))));
+					Said.of(recommendation.advice().answers().unadjusted(one.question())), !one.scored(),
+					recommendation.evaluation().statusIfStated(one).id()));
 		}
 		return verdicts;
 	}
@@ -196,8 +210,19 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 
 	/** Such as "Meets 6 of 7 requirements". */
 	public String score() {
-		return Messages.text("decision.score", this.requirements.size() - unmet().size(),
-				this.requirements.stream().filter(Verdict::scored).count());
+		int met = this.requirements.size() - unmet().size();
+		// Schema 16 left a default that was given up out of the count.
+		long givenUp = this.requirements.stream().filter((one) -> !one.scored() && one.ifStated() != null).count();
+		if (givenUp > 0) {
+			return Messages.text("decision.score-with-defaults", met, this.requirements.size(), givenUp);
+		}
+		return Messages.text("decision.score", met, this.requirements.stream().filter(Verdict::scored).count());
+	}
+
+	Decision withReleasedStatuses() {
+		return new Decision(this.requirements.stream().map(Verdict::withReleasedStatus).toList(), this.order,
+				this.migration, this.gains, this.other, this.sizing, this.fewerHosts, this.splitBrain, this.haproxy,
+				this.layers, this.limits);
 	}
 
 	public List<Verdict> unmet() {

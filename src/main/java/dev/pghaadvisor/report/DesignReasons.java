@@ -1,24 +1,16 @@
 package dev.pghaadvisor.report;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.forecast.Requirement;
-import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.advice.Remedy;
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.plan.shape.Standby;
-import dev.pghaadvisor.questionnaire.Answer;
-import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Named;
-import dev.pghaadvisor.questionnaire.Question;
-import dev.pghaadvisor.questionnaire.Section;
 import dev.pghaadvisor.rules.Design;
-import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.text.Message;
 
@@ -32,10 +24,6 @@ import dev.pghaadvisor.text.Message;
  */
 public record DesignReasons(List<Topic> topics, Message ranking, boolean comparesDesigns, String query) {
 
-	/** A reader needs these answers, even if no rule mentions them. */
-	private static final Set<String> MAIN = Set.of("criticality", "workload", "availability", "rto", "rpo",
-			"read-scaling", "failover-errors", "host-failures", "sites", "network", "team");
-
 	public DesignReasons {
 		topics = List.copyOf(topics);
 	}
@@ -43,7 +31,8 @@ public record DesignReasons(List<Topic> topics, Message ranking, boolean compare
 	/** Which design a topic's answers call for. */
 	enum Stance implements Named {
 
-		NO_FAILOVER, REQUIRES_FULL, CALLS_FOR_FULL, SIMPLE_SUFFICES, FAVOURS_FULL, FAVOURS_SIMPLE, EITHER
+		NO_FAILOVER, REQUIRES_FULL, CALLS_FOR_FULL, SIMPLE_SUFFICES, FAVOURS_FULL, FAVOURS_SIMPLE, EITHER, NEEDS_FULL,
+		NEEDS_SIMPLE, FULL_OVERRULED, SIMPLE_OVERRULED
 
 	}
 
@@ -52,15 +41,17 @@ public record DesignReasons(List<Topic> topics, Message ranking, boolean compare
 	 * @param questions the ids of the answers' questions
 	 * @param rules the ids of the rules behind {@code follows}
 	 * @param stance the id of a {@link Stance}
+	 * @param offers other clusters that meet the same requirements (since schema 17)
 	 */
 	public record Topic(String id, String title, List<String> questions, List<Said> answers, List<Message> follows,
-			List<String> rules, String stance, boolean decides) {
+			List<String> rules, String stance, boolean decides, List<Offer> offers) {
 
 		public Topic {
 			questions = List.copyOf(questions);
 			answers = List.copyOf(answers);
 			follows = List.copyOf(follows);
 			rules = List.copyOf(rules);
+			offers = ReportView.orEmpty(offers);
 		}
 
 		public Message label() {
@@ -73,7 +64,8 @@ public record DesignReasons(List<Topic> topics, Message ranking, boolean compare
 		}
 
 		public String consequence() {
-			return this.follows.stream().map(Message::english).collect(Collectors.joining(" "));
+			return Stream.concat(this.follows.stream().map(Message::english), this.offers.stream().map(Offer::line))
+				.collect(Collectors.joining(" "));
 		}
 
 		public String result() {
@@ -82,91 +74,32 @@ public record DesignReasons(List<Topic> topics, Message ranking, boolean compare
 
 	}
 
-	static DesignReasons of(Recommendation recommendation, Shape shape) {
+	/** Another cluster, and the answers that lead to it. */
+	public record Offer(Remedy remedy, ReportView.Fix fix) {
+
+		/** For readers without a button. */
+		String line() {
+			return "%s In answers.yaml: %s.".formatted(this.remedy.words(), InYaml.pairs(this.remedy.answers()));
+		}
+
+	}
+
+	static DesignReasons of(Recommendation recommendation, ClusterPlan plan) {
+		Shape shape = plan.shape();
 		Arguments arguments = new Arguments(recommendation.advice());
 		Optional<Finding> deciding = arguments.deciding();
-		Answers answers = recommendation.advice().answers();
-		List<Topic> topics = answers.questionnaire().sections().stream().map((section) -> {
-			List<Finding> fired = arguments.in(section);
-			List<Answer> shown = section.questions()
-				.stream()
-				.map((question) -> answers.unadjusted(question.id()))
-				.filter((answer) -> isShown(answer, arguments.all()))
-				.toList();
-			return new Topic(section.id(), section.title(), section.questions().stream().map(Question::id).toList(),
-					shown.stream().map((answer) -> said(answer, answers)).toList(),
-					fired.isEmpty() ? List.of(otherwise(section, recommendation, shape))
-							: fired.stream()
-								.map((one) -> ReportView.ofRule(one.rule(), "because", one.because()))
-								.toList(),
-					fired.stream().map(Finding::rule).toList(), stance(fired).id(),
-					deciding.filter(fired::contains).isPresent());
-		}).filter((topic) -> !topic.answers().isEmpty() || !topic.rules().isEmpty()).toList();
+		TopicRows rows = new TopicRows(recommendation, plan);
+		List<Topic> topics = plan.advice()
+			.answers()
+			.questionnaire()
+			.sections()
+			.stream()
+			.map(rows::row)
+			.filter((topic) -> !topic.answers().isEmpty() || !topic.rules().isEmpty())
+			.toList();
 		return new DesignReasons(topics, (shape.design() == recommendation.advice().ruled())
 				? ranking(topics, deciding, shape.design()) : Message.NONE, !shape.single(),
 				ReportView.query(recommendation.given()));
-	}
-
-	/** A rule's later conditions mostly exclude special cases, which defaults pass. */
-	private static boolean isShown(Answer answer, List<Finding> fired) {
-		Question question = answer.question();
-		boolean usual = answer.option().id().equals(question.defaultOption());
-		return MAIN.contains(question.id()) || fired.stream()
-			.anyMatch((one) -> one.answers()
-				.keySet()
-				.stream()
-				.limit(usual ? 1 : Long.MAX_VALUE)
-				.anyMatch(question.id()::equals));
-	}
-
-	private static Said said(Answer answer, Answers answers) {
-		String question = answer.question().id();
-		return MAIN.contains(question) ? Said.of(answer)
-				: Said.of(answer, Wording.answer(question, answer.option().id(), answers.questionnaire()));
-	}
-
-	private static Stance stance(List<Finding> fired) {
-		Effect first = fired.stream()
-			.min(Comparator.comparing(Arguments::precedence))
-			.map(Finding::effect)
-			.orElse(null);
-		if (first instanceof Effect.ManualFailover) {
-			return Stance.NO_FAILOVER;
-		}
-		if (first instanceof Effect.RequireFull) {
-			return fired.stream().anyMatch(HaproxyAnswer::isEssential) ? Stance.REQUIRES_FULL : Stance.CALLS_FOR_FULL;
-		}
-		if (first instanceof Effect.SimpleSuffices) {
-			return Stance.SIMPLE_SUFFICES;
-		}
-		int lean = Arguments.lean(fired);
-		return (lean == 0) ? Stance.EITHER : (lean > 0) ? Stance.FAVOURS_FULL : Stance.FAVOURS_SIMPLE;
-	}
-
-	/** Without a rule, the topic's row says what its answers did to the cluster. */
-	private static Message otherwise(Section topic, Recommendation recommendation, Shape shape) {
-		List<Requirement> verdicts = recommendation.requirements()
-			.stream()
-			.filter((one) -> topic.questions().stream().map(Question::id).anyMatch(one.question()::equals))
-			.toList();
-		boolean met = verdicts.stream().allMatch(Requirement::met);
-		return switch (topic.id()) {
-			case "workload" -> Message.of("follows.workload");
-			case "sla" -> Message.of(!met ? "follows.sla.unmet"
-					: shape.single() ? "follows.sla.by-hand"
-							: (recommendation.advice().settings().value(Standby.CHOICE) == Standby.SITE)
-									? "follows.sla.met-for-hosts" : "follows.sla.met");
-			case "read-scaling" -> reason(verdicts.stream(), "read-scaling").orElse(Message.of("follows.no-reads"));
-			case "failure-tolerance" -> reason(verdicts.stream().filter(Requirement::met), "host-failures")
-				.orElse(Message.of("follows.failure-stops-writes"));
-			case "environment" -> Message.of("follows.entry." + (shape.entry().balanced() ? "balancer"
-					: (shape.entry() == ClientAccess.KEEPALIVED) ? "vip" : shape.entry().id()));
-			default -> Message.of("follows.nothing");
-		};
-	}
-
-	private static Optional<Message> reason(Stream<Requirement> verdicts, String question) {
-		return verdicts.filter((one) -> one.question().equals(question)).map(Requirement::reason).findFirst();
 	}
 
 	private static Message ranking(List<Topic> topics, Optional<Finding> deciding, Design design) {

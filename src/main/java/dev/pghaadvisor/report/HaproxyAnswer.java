@@ -101,9 +101,10 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 		return Stream.of(words)
 			.skip(1)
 			.filter((option) -> answers.questionnaire().offers(question, option) && !answers.is(question, option))
+			.filter((option) -> recommendation.explanation().leadsTo(other, answers, Map.of(question, option)))
 			.map((option) -> answers.with(Map.of(question, option)))
 			.filter((changed) -> other == Design.FULL || canApply(question, answers, changed))
-			.filter((changed) -> recommendation.explanation().design(changed) == other)
+
 			.findFirst()
 			.map((changed) -> new Flip(Message.of("haproxy.if." + question + "." + changed.option(question)),
 					changed.given(), question));

@@ -96,6 +96,9 @@ final class KeyResults {
 		if (advice.has(Effect.ManualFailover.class)) {
 			return "The number of hosts determines the design.";
 		}
+		if (advice.has(Effect.Prevail.class)) {
+			return Messages.text("contest.margin");
+		}
 		if (design == Design.FULL && advice.has(Effect.RequireFull.class)) {
 			return "A hard requirement determines the design.";
 		}

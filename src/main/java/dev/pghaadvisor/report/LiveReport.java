@@ -125,7 +125,7 @@ final class LiveReport implements Report {
 		Optional<Assessment> cluster = Optional.ofNullable(recommendation.assessment());
 		this.opening = SingletonSupplier.of(() -> cluster.map((one) -> Opening.of(recommendation, one)));
 		this.designReasons = SingletonSupplier
-			.of(() -> cluster.map((one) -> DesignReasons.of(recommendation, one.shape())));
+			.of(() -> cluster.map((one) -> DesignReasons.of(recommendation, one.plan())));
 		this.drawing = SingletonSupplier.of(() -> cluster.map((one) -> Drawing.of(one.plan())));
 		this.decision = SingletonSupplier.of(() -> Decision.of(recommendation, opening()));
 	}

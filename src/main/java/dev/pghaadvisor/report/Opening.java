@@ -12,7 +12,9 @@ import dev.pghaadvisor.forecast.evidence.QueryWait;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.Distribution;
 import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
@@ -80,7 +82,7 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 			.or(() -> deciding.map((one) -> recommendation.explanation()
 				.lead(one)
 				.map((lead) -> ReportView.ofRule(one.rule(), "lead", lead))
-				.orElse(ReportView.ofRule(one.rule(), "because", one.because()))))
+				.orElse(Arguments.because(one))))
 			// One typed host leaves no rule that takes a side.
 			.or(() -> advice.given().filter((any) -> single).map(Message::plain))
 			.orElse(Message.of("reason.tie"));
@@ -110,8 +112,7 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 		if (saved.orElse(0) > 0) {
 			return Message.of("gain.faster", saved.getAsLong());
 		}
-		return (shape.entry() == ClientAccess.KEEPALIVED)
-				? Message.of("gain.waiting", QueryWait.in(Design.FULL).words(), QueryWait.in(Design.SIMPLE).words())
+		return (shape.entry() == ClientAccess.KEEPALIVED) ? measuredWaits("gain.waiting", shape)
 				: Message.of(shape.entryOnDatabaseHosts() ? "gain.closes.shared" : "gain.closes");
 	}
 
@@ -130,8 +131,19 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 		if (saved.orElse(0) > 0) {
 			return Message.of("price.slower", saved.getAsLong());
 		}
-		return shape.entry().balanced() ? Message.of("price.balancer")
-				: Message.of("price.waiting", QueryWait.in(Design.SIMPLE).words(), QueryWait.in(Design.FULL).words());
+		if (shape.entry() == ClientAccess.KEEPALIVED) {
+			return measuredWaits("price.waiting", shape);
+		}
+		return Message.of(shape.entry().balanced() ? "price.balancer" : "price.drivers");
+	}
+
+	/** Names the system of the measurement, unless it is the user's. */
+	private static Message measuredWaits(String key, Shape shape) {
+		Message own = QueryWait.in(shape.design()).words();
+		Message other = QueryWait.in(shape.design().other()).words();
+		Distribution measured = Platform.DEBIAN_13.distribution();
+		return shape.platform().distribution().equals(measured) ? Message.of(key, own, other)
+				: Message.of(key + ".elsewhere", own, other, measured.title());
 	}
 
 	private static List<Message> setup(ClusterPlan plan) {

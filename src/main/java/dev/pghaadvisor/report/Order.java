@@ -103,8 +103,7 @@ public record Order(long count, Message kind, Message size) {
 			.flatMap((site) -> site.roles().stream())
 			.toList());
 		Hardware host = Hardware.of(plan.inventory());
-		// A restore or a major upgrade keeps the old data beside the new.
-		int data = Math.max(SMALL_DISK_GB, 2 * plan.databaseGb());
+		int data = dataDiskGb(plan);
 		boolean onWitness = plan.shape().with(first).backupsOnWitness();
 		// A lone standby server has no election that a slow etcd could lose.
 		int withEtcdDisk = !plan.advice().settings().value(PlanChoices.OWN_ETCD_DISK) ? 0
@@ -129,6 +128,11 @@ public record Order(long count, Message kind, Message size) {
 					backups(plan, backupGb(plan) / hosts)));
 		}
 		return machines.stream().filter((one) -> one.count() > 0).toList();
+	}
+
+	/** A restore or a major upgrade keeps the old data beside the new. */
+	static int dataDiskGb(ClusterPlan plan) {
+		return Math.max(SMALL_DISK_GB, 2 * plan.databaseGb());
 	}
 
 	private static Machines small(int count, String kind) {

@@ -81,7 +81,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		@Nullable DesignReasons designReasons, @Nullable Drawing drawing) implements Report {
 
 	/** The current schema version. */
-	static final int SCHEMA = 16;
+	static final int SCHEMA = 17;
 
 	/** The option for "I don't know". */
 	private static final String UNKNOWN = "unknown";
@@ -120,6 +120,17 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 
 	static Message ofRule(String rule, String field, String english) {
 		return new Message("rule." + rule + "." + field, List.of(), english);
+	}
+
+	/** For programs that only know the statuses met, missed and not-covered. */
+	public ReportView withReleasedStatuses() {
+		return new ReportView(this.schema, this.design, this.headline, this.summary, this.why, this.margin,
+				this.advised, this.tiles, this.cluster, this.sheet, this.answers, this.reasons, this.nearMisses,
+				this.changes, this.warnings, this.blockers, this.sides, this.sizes, this.rebuild, this.machines,
+				this.ports, this.settings, this.availability, this.steps, this.missing, this.topology,
+				this.rulesVersion, this.generatorVersion, this.alternatives, this.comparison, this.facts,
+				this.decision.withReleasedStatuses(), this.clusterChange, this.replay, this.clientSettings,
+				this.opening, this.designReasons, this.drawing);
 	}
 
 	/** Formats answers as a query string. Ids need no escaping. */

@@ -13,6 +13,7 @@ import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Counterfactual;
 import dev.pghaadvisor.rules.Design;
@@ -36,7 +37,7 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 				(design != null) ? advice.settings().value(ClientAccess.CHOICE).id() : null, advice.rulesVersion(),
 				recommendation.requirements()
 					.stream()
-					.map((one) -> RequirementDocument.of(one, recommendation))
+					.map((one) -> RequirementDocument.of(one, recommendation, advised.version()))
 					.toList(),
 				advice.findings().stream().map(FindingDocument::of).toList(),
 				recommendation.explanation().counterfactuals().stream().map(CounterfactualDocument::of).toList(),
@@ -68,16 +69,19 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 	/**
 	 * The verdict on one answer.
 	 *
-	 * @param status met, missed, not-covered or consequence
+	 * @param status met, missed or not-covered. In version 2, it can also be consequence
+	 * @param consequence whether this is a default that the other answers rule out
 	 * @param change the smallest change that meets it, or empty
 	 * @param fix the answers that this change needs
 	 */
-	public record RequirementDocument(String question, String status, String reason, String change,
+	public record RequirementDocument(String question, String status, boolean consequence, String reason, String change,
 			Map<String, String> fix) {
 
-		static RequirementDocument of(Requirement requirement, Recommendation recommendation) {
+		static RequirementDocument of(Requirement requirement, Recommendation recommendation, RequestVersion version) {
+			Requirement.Status status = (version == RequestVersion.TWO) ? requirement.status()
+					: recommendation.evaluation().statusIfStated(requirement);
 			Optional<Remedy> remedy = recommendation.explanation().remedy(requirement);
-			return new RequirementDocument(requirement.question(), requirement.status().id(),
+			return new RequirementDocument(requirement.question(), status.id(), !requirement.scored(),
 					requirement.reason().english(), remedy.map(Remedy::inYaml).orElse(""),
 					remedy.map(Remedy::answers).orElse(Map.of()));
 		}

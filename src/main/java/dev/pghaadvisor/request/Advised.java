@@ -17,6 +17,7 @@ import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.inventory.WitnessBackups;
 import dev.pghaadvisor.plan.shape.BundleKind;
+import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.text.Message;
 
@@ -27,7 +28,7 @@ import dev.pghaadvisor.text.Message;
  * @param notices important defaults that were applied, one sentence each
  * @param files the kind of zip that the request records
  */
-public record Advised(Recommendation recommendation, List<String> notices, BundleKind files) {
+public record Advised(Recommendation recommendation, List<String> notices, BundleKind files, RequestVersion version) {
 
 	private static final List<Need> NEEDS = List.of(new Need("backupHostAddress", "backups", "host"),
 			new Need("s3Bucket", "backups", "s3"), new Need("monitoringCidrs", "monitoring", "prometheus"),
@@ -74,7 +75,7 @@ public record Advised(Recommendation recommendation, List<String> notices, Bundl
 				notices.add("design is ignored, unless it is simple, full or recommended.");
 			}
 		}
-		return new Advised(recommendation, notices, request.files());
+		return new Advised(recommendation, notices, request.files(), request.version());
 	}
 
 	/**
@@ -84,16 +85,18 @@ public record Advised(Recommendation recommendation, List<String> notices, Bundl
 	 */
 	public Advised withFiles(Advisor advisor, BundleKind files) {
 		if (files == BundleKind.FULL) {
-			return new Advised(this.recommendation, this.notices, files);
+			return new Advised(this.recommendation, this.notices, files, this.version);
 		}
 		if (files == BundleKind.DEMO) {
 			ClusterPlan plan = this.recommendation.plan();
-			return new Advised(this.recommendation, (plan == null) ? this.notices
-					: new Demo(plan).differences().stream().map(Message::english).toList(), files);
+			return new Advised(this.recommendation,
+					(plan == null) ? this.notices
+							: new Demo(plan).differences().stream().map(Message::english).toList(),
+					files, this.version);
 		}
 		List<String> all = new ArrayList<>(this.notices);
 		SmallZip.of(this.recommendation).gaps().forEach((gap) -> all.add(gap.english()));
-		return new Advised(advisor.withFiles(this.recommendation, files), all, files);
+		return new Advised(advisor.withFiles(this.recommendation, files), all, files, this.version);
 	}
 
 	/**

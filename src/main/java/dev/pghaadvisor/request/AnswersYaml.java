@@ -10,6 +10,7 @@ import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.text.Messages;
 import dev.pghaadvisor.yaml.FileText;
 import dev.pghaadvisor.yaml.YamlReader;
@@ -32,6 +33,8 @@ public final class AnswersYaml {
 	private final JsonNode root;
 
 	private BundleKind files = BundleKind.FULL;
+
+	private RequestVersion version = RequestVersion.UNSTATED;
 
 	private AnswersYaml(String name, byte[] bytes, String pointer) {
 		this.root = this.yaml.read(name, FileText.of(bytes)).at(pointer);
@@ -57,7 +60,7 @@ public final class AnswersYaml {
 
 	public ClusterRequest request() {
 		return new ClusterRequest(this.answers, this.inventory,
-				this.root.path("rulesVersion").asStringOpt().orElse(null), this.files);
+				this.root.path("rulesVersion").asStringOpt().orElse(null), this.files, this.version);
 	}
 
 	/**
@@ -87,6 +90,9 @@ public final class AnswersYaml {
 				case "files" -> Named.find(BundleKind.class, text(part).strip().toLowerCase(Locale.ROOT))
 					.ifPresentOrElse((kind) -> this.files = kind,
 							() -> this.yaml.problem(part, Messages.text("change.unknown-files")));
+				case RequestVersion.KEY -> RequestVersion.parse(text(part))
+					.ifPresentOrElse((known) -> this.version = known,
+							() -> this.yaml.problem(part, Messages.text("version.unknown")));
 				case "rulesVersion" -> text(part);
 				default -> this.yaml.problem(part,
 						"Unknown key '" + Printable.of(name) + "': use answers, inventory and rulesVersion");

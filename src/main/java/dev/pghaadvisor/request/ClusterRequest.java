@@ -8,6 +8,9 @@ import java.util.Map;
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.BundleKind;
+import dev.pghaadvisor.questionnaire.Derive;
+import dev.pghaadvisor.questionnaire.Questionnaire;
+import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.rules.RuleBook;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param files the kind of zip that the answers.yaml came in
  */
 public record ClusterRequest(Map<String, String> answers, Map<String, Object> inventory, @Nullable String rulesVersion,
-		BundleKind files) {
+		BundleKind files, RequestVersion version) {
 
 	/**
 	 * The largest request, which is far larger than any valid one but still safe to
@@ -36,7 +39,7 @@ public record ClusterRequest(Map<String, String> answers, Map<String, Object> in
 	}
 
 	public ClusterRequest(Map<String, String> answers, Map<String, Object> inventory, @Nullable String rulesVersion) {
-		this(answers, inventory, rulesVersion, BundleKind.FULL);
+		this(answers, inventory, rulesVersion, BundleKind.FULL, RequestVersion.UNSTATED);
 	}
 
 	/**
@@ -51,7 +54,31 @@ public record ClusterRequest(Map<String, String> answers, Map<String, Object> in
 			// The user says that this bundle was never installed.
 			complete = Built.forgotten(complete);
 		}
-		return new Upgraded(new ClusterRequest(earlier.answers(), complete, null), earlier.unasked());
+		Map<String, String> answers = new LinkedHashMap<>(earlier.answers());
+		// A generated answers.yaml pins its cluster, whatever version is added to it.
+		boolean pinned = this.rulesVersion != null && Built.isIn(complete);
+		if (this.version == RequestVersion.TWO && !pinned) {
+			stateVersion(book.questionnaire(), answers, complete);
+		}
+		return new Upgraded(new ClusterRequest(answers, complete, null), earlier.unasked());
+	}
+
+	/**
+	 * The advisor reads the version among the answers, as in a link, unless own rules
+	 * have a question of that name.
+	 */
+	private static void stateVersion(Questionnaire questionnaire, Map<String, String> answers,
+			Map<String, Object> inventory) {
+		if (!questionnaire.asks(RequestVersion.KEY)) {
+			answers.put(RequestVersion.KEY, RequestVersion.LATEST);
+			return;
+		}
+		Derive.wizardDefaults(questionnaire).forEach(answers::putIfAbsent);
+		inventory.putIfAbsent(Built.DESIGN, Built.RECOMMENDED);
+	}
+
+	public ClusterRequest in(RequestVersion other) {
+		return new ClusterRequest(this.answers, this.inventory, this.rulesVersion, this.files, other);
 	}
 
 	/**

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -26,6 +27,7 @@ import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Messages;
 
@@ -62,7 +64,7 @@ public final class Continuation {
 		}
 		if (design.equals(Design.FULL.id()) && running.shape().design() == Design.SIMPLE) {
 			if (running.shape().single() || !Built.isIn(request.inventory())
-					&& alone(request, advisor).filter((plan) -> plan.record().equals(recorded)).isPresent()) {
+					&& inEitherVersion(request, advisor).anyMatch((plan) -> plan.record().equals(recorded))) {
 				// The same wish didn't get HAProxy when the cluster was built.
 				inventory.put(Built.DESIGN, Design.SIMPLE.id());
 			}
@@ -77,12 +79,13 @@ public final class Continuation {
 	private static Map<String, String> answers(ClusterRequest request, Advisor advisor, Answers recorded) {
 		Map<String, String> answers = new LinkedHashMap<>(recorded.options());
 		answers.putAll(recorded.settled());
-		Map<String, String> stated = new LinkedHashMap<>(request.upgrade(advisor.ruleBook()).request().answers());
+		Map<String, String> stated = new LinkedHashMap<>(
+				request.in(RequestVersion.UNSTATED).upgrade(advisor.ruleBook()).request().answers());
 		if (request.rulesVersion() == null && stated.entrySet()
 			.stream()
 			.anyMatch((one) -> !one.getValue().equals(answers.getOrDefault(one.getKey(), one.getValue())))) {
 			// The rest of the request can overrule an answer, now as it did then.
-			alone(request, advisor).ifPresent((plan) -> plan.advice()
+			inEitherVersion(request, advisor).forEach((plan) -> plan.advice()
 				.answers()
 				.all()
 				.stream()
@@ -92,6 +95,13 @@ public final class Continuation {
 		}
 		answers.putAll(stated);
 		return answers;
+	}
+
+	/** The user might have added the version after the cluster was built. */
+	private static Stream<ClusterPlan> inEitherVersion(ClusterRequest request, Advisor advisor) {
+		return Stream.of(request, request.in(RequestVersion.UNSTATED))
+			.distinct()
+			.flatMap((one) -> alone(one, advisor).stream());
 	}
 
 	/** The plan that the request would get if no cluster were running. */
@@ -116,7 +126,7 @@ public final class Continuation {
 		if (!Objects.equals(inventory.get("size"), recorded.get("size"))) {
 			chosen.addAll(List.of(InventoryFields.FORMER_DESIGN, InventoryFields.REPORTING_HOST));
 		}
-		if (request.answers().containsKey(Derive.KEY)) {
+		if (request.answers().containsKey(Derive.KEY) || request.version() == RequestVersion.TWO) {
 			inventory.putAll(Hardware.of(running.inventory()).into(inventory));
 			chosen.add(InventoryFields.PROBE_INTERVAL_SECONDS);
 		}

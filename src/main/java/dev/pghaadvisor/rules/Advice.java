@@ -42,7 +42,9 @@ public record Advice(Answers answers, @Nullable Design design, List<Finding> fin
 		return this.findings.stream().map(Finding::effect).anyMatch(type::isInstance);
 	}
 
-	/** The design that the rules call for, even if the user's cluster has another one. */
+	/**
+	 * The design that the findings call for, even if the user's cluster has another one.
+	 */
 	public Design ruled() {
 		return Judge.favoured(this.findings.stream().map(Finding::effect).toList());
 	}
@@ -103,6 +105,13 @@ public record Advice(Answers answers, @Nullable Design design, List<Finding> fin
 	 */
 	public Advice imposed(String because) {
 		return overriding(Map.of(SIZE, Objects.requireNonNull(this.settings.asMap().get(SIZE))), because);
+	}
+
+	/** Adds a finding that no rule made. */
+	public Advice with(Finding finding) {
+		List<Finding> all = Stream.concat(Stream.of(finding), this.findings.stream()).toList();
+		return new Advice(this.answers, this.design, all, this.nearMisses, this.warnings, this.blockers, this.settings,
+				this.rulesVersion);
 	}
 
 }

@@ -102,6 +102,29 @@ public sealed interface Effect {
 
 	}
 
+	/**
+	 * The planner found that this design beats the rules' favourite. No rule file has
+	 * this effect.
+	 */
+	record Prevail(Design design) implements Effect {
+
+		@Override
+		public String word() {
+			return (this.design == Design.FULL) ? "require" : "suffice";
+		}
+
+		@Override
+		public String detail() {
+			return this.design.id();
+		}
+
+		@Override
+		public Optional<Design> side() {
+			return Optional.of(this.design);
+		}
+
+	}
+
 	/** Adds a weight from 1 to 9 in favour of one design. */
 	record Favour(Design design, int weight) implements Effect {
 

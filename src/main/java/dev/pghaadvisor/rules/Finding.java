@@ -58,7 +58,11 @@ public record Finding(String rule, Kind kind, Effect effect, Map<String, String>
 		return (this.words != null) ? this.words.message() : Message.plain(message());
 	}
 
-	/** Text for a config file comment: the triggering answers, then the reason. */
+	/**
+	 * Text for a config file comment: the triggering answers, then the reason. It doesn't
+	 * say who chose them, because answers.yaml doesn't, and must give the same files
+	 * again.
+	 */
 	public String explained() {
 		if (this.answers.isEmpty()) {
 			return this.because;
@@ -66,7 +70,7 @@ public record Finding(String rule, Kind kind, Effect effect, Map<String, String>
 		return this.answers.entrySet()
 			.stream()
 			.map((entry) -> entry.getKey() + " = " + entry.getValue())
-			.collect(Collectors.joining(", ", "From your answers: ", ". ")) + this.because;
+			.collect(Collectors.joining(", ", "From answers.yaml: ", ". ")) + this.because;
 	}
 
 	/** The headline, or empty if the effect has none. */

@@ -64,6 +64,9 @@ final class Judge {
 			if (effect instanceof Effect.ManualFailover) {
 				return Design.SIMPLE;
 			}
+			if (effect instanceof Effect.Prevail prevail) {
+				return prevail.design();
+			}
 			required |= effect instanceof Effect.RequireFull;
 			suffices |= effect instanceof Effect.SimpleSuffices;
 			if (effect instanceof Effect.Favour favour) {

@@ -161,9 +161,11 @@ public final class RuleBook {
 	private Advice advice(Answers answers, @Nullable Design design, Failover failover) {
 		List<Finding> findings = new ArrayList<>();
 		List<NearMiss> nearMisses = new ArrayList<>();
+List<Rule> fired = new ArrayList<>();
 		for (Rule rule : this.rules) {
 			if (rule.fires(answers.options(), design, failover)) {
-				findings.addAll(rule.findings(answers));
+				fired.add(rule);
+findings.addAll(rule.findings(answers));
 			}
 		}
 		for (Rule rule : (failover == Failover.AUTOMATIC) ? this.judge.rules() : List.<Rule>of()) {
@@ -185,7 +187,7 @@ public final class RuleBook {
 			findings.removeIf(
 					(finding) -> finding.effect() instanceof Effect.Favour favour && favour.design() == Design.FULL);
 		}
-		Settings settings = (design != null) ? resolver().resolve(answers, design, failover)
+		Settings settings = (design != null) ? resolver().resolve(answers, fired)
 				: new Settings(Map.of(), Map.of());
 		return new Advice(answers, design, List.copyOf(findings), List.copyOf(nearMisses), with("warn", findings),
 				with("block", findings), settings, this.version);
@@ -211,9 +213,33 @@ public final class RuleBook {
 			.counterfactuals(answers);
 	}
 
-	/** The design alone, or null if the answers rule out both. */
-	public @Nullable Design design(Answers answers) {
-		return this.judge.design(answers.options());
+	/**
+	 * The rules that take a side for these answers, but that the advice leaves out
+	 * because a stronger one decides.
+	 */
+	public List<Finding> overruled(Advice advice) {
+		Answers answers = advice.answers();
+		return this.judge.rules()
+			.stream()
+			.filter((rule) -> rule.holds(answers.options()) && !rule.does(Effect.ManualFailover.class))
+			.flatMap((rule) -> rule.findings(answers).stream())
+			.filter((finding) -> finding.effect().side().isPresent() && !advice.findings().contains(finding))
+			.toList();
+	}
+
+	/** The favoured design, or null if the answers rule out both. */
+public @Nullable Design design(Answers answers) {
+return design(answers, Map.of());
+}
+
+/**
+ * The favoured design after a change of the answers, or null if they then rule out
+	 * both.
+	 */
+	public @Nullable Design design(Answers answers, Map<String, String> change) {
+		Map<String, String> options = new HashMap<>(answers.options());
+		options.putAll(change);
+		return this.judge.design(options);
 	}
 
 	public boolean has(String rule) {

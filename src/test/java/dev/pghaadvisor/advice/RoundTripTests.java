@@ -25,7 +25,7 @@ import dev.pghaadvisor.rules.Design;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The recommended hosts give the recommended cluster. */
-class RoundTripTests {
+public class RoundTripTests {
 
 	private static final Advisor ADVISOR = Recommendations.ADVISOR;
 
@@ -82,7 +82,8 @@ class RoundTripTests {
 		});
 	}
 
-	private static Map<String, Object> entered(ClusterPlan plan, boolean ticked) {
+	/** The inventory of a user who enters the hosts that a plan recommends. */
+	public static Map<String, Object> entered(ClusterPlan plan, boolean ticked) {
 		Map<String, Object> inventory = Recommendations.hosts(roles(plan.shape(), ticked).toArray(String[]::new));
 		inventory.put("design", "recommended");
 		if (!plan.shape().extraBackupHost()) {

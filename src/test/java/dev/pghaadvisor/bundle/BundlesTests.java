@@ -208,7 +208,7 @@ class BundlesTests {
 	@Test
 	void settingsShowWhichAnswerTheyCameFrom() {
 		assertThat(bundle(Design.SIMPLE).file("hosts/pg1/etc/patroni/config.yml").text())
-			.contains("    # From your answers: rto = 30s. A reason for ttl that a person can read.\n    ttl: 20\n");
+			.contains("    # From answers.yaml: rto = 30s. A reason for ttl that a person can read.\n    ttl: 20\n");
 	}
 
 	@Test

@@ -213,12 +213,7 @@ class ClaimsTests {
 	}
 
 	@Test
-	void theDesignsOnlyDifferInTheirProxies() {
-		assertThat(SEEDED).filteredOn((one) -> one.explanation().otherDesign().isPresent())
-			.isNotEmpty()
-			.allSatisfy(
-					(one) -> assertThat(one.explanation().otherDesign().orElseThrow().shape().nodes().withoutProxies())
-						.isEqualTo(one.plan().shape().nodes().withoutProxies()));
+	void separateLayersStaySeparateInTheOtherDesign() {
 		String query = "criticality=revenue&layers=separate";
 		assertThat(view(query, Map.of()).sides()).extracting(ReportView.Side::hosts).containsExactly(8, 6);
 		assertThat(view(query, Map.of("design", "simple")).sides().get(0).hosts()).isEqualTo(6);

@@ -42,14 +42,15 @@ class DesignReasonsTests {
 		Random random = SeededAnswers.random(20270104);
 		Stream
 			.concat(Stream
-				.of("criticality=internal&workload=large&failover-errors=tolerated", "hosts=one&routing=advanced")
+				.of("criticality=internal&workload=large&failover-errors=tolerated", "hosts=one&routing=advanced",
+						"network=aws&rto=45s")
 				.map(Recommendations::answers), Stream.generate(() -> SeededAnswers.next(random)))
 			.map((answers) -> ADVISOR.consult(answers, Map.of()))
 			.filter(Recommendation::hasBundle)
 			.limit(Integer.getInteger("properties.cases", 120))
 			.forEach(this::check);
-		assertThat(this.seen).containsExactly("calls-for-full", "favours-full", "favours-simple", "no-failover",
-				"requires-full", "simple-suffices", "tie");
+		assertThat(this.seen).containsExactly("calls-for-full", "favours-full", "favours-simple", "needs-full",
+				"no-failover", "requires-full", "simple-suffices", "tie");
 	}
 
 	private void check(Recommendation advice) {
@@ -80,6 +81,10 @@ class DesignReasonsTests {
 				this.seen.add(topic.stance());
 				assertThat(topic.stance().endsWith("full")).isEqualTo(full);
 				assertThat(topic.stance()).isNotEqualTo("either");
+				if (topic.stance().startsWith("needs-")) {
+					assertThat(topic.follows()).contains(view.opening().reason());
+					return;
+				}
 				// A platform without files for a standby has a reason of its own.
 				assertThat(view.opening().reason().key()).isIn(
 						Stream
@@ -153,7 +158,8 @@ class DesignReasonsTests {
 		Topic environment = view.designReasons().topics().get(4);
 		assertThat(environment.said()).contains("What storage do the database hosts have? SAN");
 		assertThat(environment.consequence() + environment.result())
-			.isEqualTo("Our standard puts HAProxy in front of a SAN.Requires full (decides)");
+			.startsWith("Our standard puts HAProxy in front of a SAN.")
+			.endsWith("Requires full (decides)");
 	}
 
 	private static Report view(String query) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.advice.Remedy;
 import dev.pghaadvisor.bundle.ClientSettings;
 import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
@@ -156,7 +157,7 @@ class DocumentsTests {
 						3, Map.of()),
 				new Decision(
 						List.of(new Decision.Verdict(HOSTILE, Message.plain(HOSTILE), "missed", Message.plain(HOSTILE),
-								null, notice.fix(), new Said(Message.plain(HOSTILE), true))),
+								null, notice.fix(), new Said(Message.plain(HOSTILE), true), false, "missed")),
 						view.decision().order(), List.of(Message.plain(HOSTILE)), List.of(), null,
 						List.of(Message.plain(HOSTILE)), null, List.of(Message.plain(HOSTILE)),
 						new HaproxyAnswer(true, Message.plain(HOSTILE), Message.plain(HOSTILE),
@@ -169,7 +170,10 @@ class DocumentsTests {
 								HOSTILE, Message.plain(HOSTILE), HOSTILE, Message.plain(HOSTILE)))),
 				new Opening(text, List.of(text), text, text, text, text),
 				new DesignReasons(List.of(new DesignReasons.Topic(HOSTILE, HOSTILE, List.of(),
-						List.of(new Said(text, true)), List.of(text), List.of(), "either", true)), text, true, HOSTILE),
+						List.of(new Said(text, true)), List.of(text), List.of(), "either", true,
+						List.of(new DesignReasons.Offer(new Remedy(text, Map.of(), List.of(text)),
+								new ReportView.Fix(HOSTILE, HOSTILE, List.of(text)))))),
+						text, true, HOSTILE),
 				new Drawing(List.of(machine), text, true, text));
 	}
 

@@ -30,10 +30,11 @@ final class EarlierDesign {
 	/** States the design, and the roles of hosts that have none. */
 	static Intent keep(RuleBook book, Intent intent) {
 		Intent weighed = withEarlierWeights(book, intent);
-		if (intent.layout().running() != null || intent.layout().hosts().isEmpty()) {
+		if (intent.layout().running() != null || intent.layout().hosts().isEmpty()
+				|| EarlierRequests.asksForRecommendation(intent)) {
 			return weighed;
 		}
-		Intent kept = EarlierSizes.keep(book, weighed);
+		Intent kept = EarlierSizes.keep(book, withoutContest(book, weighed));
 		if (weighed == intent) {
 			return kept;
 		}
@@ -42,8 +43,24 @@ final class EarlierDesign {
 		if (cluster.filter((shape) -> shape.design() == Design.FULL).isEmpty()) {
 			return kept;
 		}
-		Intent unweighed = EarlierSizes.keep(book, intent);
+		Intent unweighed = EarlierSizes.keep(book, withoutContest(book, intent));
 		return shape(book, unweighed).equals(cluster) ? unweighed : kept;
+	}
+
+	/**
+	 * Earlier releases only searched the design that the rules favoured, or that the user
+	 * chose.
+	 */
+	private static Intent withoutContest(RuleBook book, Intent intent) {
+		Optional<Design> winner = new Planner(book, intent).designThatBeatsTheFavourite();
+		if (winner.isEmpty()) {
+			return intent;
+		}
+		DesignWish wish = intent.layout().wish();
+		if (wish == null) {
+			return keeping(winner.get().other(), intent);
+		}
+		return (wish.design() == winner.get()) ? keeping(wish.design(), intent) : intent;
 	}
 
 	private static Optional<Shape> shape(RuleBook book, Intent intent) {

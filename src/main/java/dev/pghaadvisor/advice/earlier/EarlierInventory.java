@@ -27,7 +27,8 @@ final class EarlierInventory {
 	 * earlier release's response.
 	 */
 	static Intent keepFullDesign(RuleBook book, Intent intent) {
-		if (intent.layout().running() != null || !intent.layout().statesRoles()) {
+		if (intent.layout().running() != null || !intent.layout().statesRoles()
+				|| EarlierRequests.asksForRecommendation(intent)) {
 			return intent;
 		}
 		Advice today = EarlierDesign.advice(book, intent);

@@ -17,7 +17,7 @@ public final class EarlierRequests {
 	}
 
 	public static Intent convert(RuleBook book, Intent asked) {
-		Intent intent = asked;
+		Intent intent = EarlierSuggestions.keepWaitingCommits(asked);
 		if (!mightRun(intent) || EarlierInventory.sharesOneSubnet(intent)) {
 			intent = ImpliedAnswers.assumeOneSubnetPerSite(intent);
 		}

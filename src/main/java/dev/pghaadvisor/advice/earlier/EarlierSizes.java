@@ -32,7 +32,7 @@ final class EarlierSizes {
 			return intent;
 		}
 		Planner planner = new Planner(book, intent);
-		return planner.chooseNewCluster()
+		return planner.newCluster()
 			.map((advised) -> roles(book, intent, planner.rulesAdvice(), advised))
 			.map((roles) -> intent.with(intent.layout().withRolesByPosition(roles)))
 			.orElse(intent);

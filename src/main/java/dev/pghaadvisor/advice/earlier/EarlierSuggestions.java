@@ -23,6 +23,15 @@ public final class EarlierSuggestions {
 	private EarlierSuggestions() {
 	}
 
+	/** Earlier releases let commits wait even if the user could lose minutes of them. */
+	static Intent keepWaitingCommits(Intent intent) {
+		boolean keepsHosts = !intent.layout().hosts().isEmpty() && !EarlierRequests.asksForRecommendation(intent);
+		if (intent.answers().is("rpo", "minutes") && (keepsHosts || Built.isIn(intent.fields()))) {
+			return intent.with(intent.answers().withoutCase("minutes-of-loss-need-no-waiting"));
+		}
+		return intent;
+	}
+
 	static Intent keep(Intent asked) {
 		Intent intent = asked;
 		if (Built.isIn(intent.fields())) {

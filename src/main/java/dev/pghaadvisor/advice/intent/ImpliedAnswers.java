@@ -26,6 +26,13 @@ public final class ImpliedAnswers {
 	private ImpliedAnswers() {
 	}
 
+	public static Intent addTo(Intent asked) {
+		Intent intent = assumeOneSubnetPerSite(asked);
+		intent = useNamedBackupHost(intent);
+		intent = keepWritingIfAsked(intent);
+		return takeThirdHostAsWitness(intent);
+	}
+
 	/**
 	 * Two sites nearly always have different subnets, which is no reason for proxies
 	 * inside a site.

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.advice.layout;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -11,6 +12,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,15 +22,18 @@ import org.jspecify.annotations.Nullable;
  * @param before the running cluster's roles, or null unless the layout changes it
  * @param unused the number of hosts at the end of the request's list that get no role
  * @param notices differences from the rules' advice, with reasons
+ * @param causes the reason for each decision that the planner made itself
  */
-public record Layout(Advice advice, Shape shape, @Nullable Nodes before, int unused, List<Finding> notices) {
+public record Layout(Advice advice, Shape shape, @Nullable Nodes before, int unused, List<Finding> notices,
+		Map<Subject, Cause> causes) {
 
 	public Layout {
 		notices = List.copyOf(notices);
+		causes = Map.copyOf(causes);
 	}
 
 	static Layout of(Advice advice, Nodes nodes) {
-		return new Layout(advice, Shape.of(advice).with(nodes), null, 0, List.of());
+		return new Layout(advice, Shape.of(advice).with(nodes), null, 0, List.of(), Map.of());
 	}
 
 	/** The answer about hosts that describes these roles. */
@@ -44,7 +49,7 @@ public record Layout(Advice advice, Shape shape, @Nullable Nodes before, int unu
 	public Layout noting(Finding notice) {
 		List<Finding> all = new ArrayList<>(this.notices);
 		all.add(notice.change().isEmpty() ? all.size() : 0, notice);
-		return new Layout(this.advice, this.shape, this.before, this.unused, all);
+		return new Layout(this.advice, this.shape, this.before, this.unused, all, this.causes);
 	}
 
 	public Design design() {
@@ -56,17 +61,32 @@ public record Layout(Advice advice, Shape shape, @Nullable Nodes before, int unu
 	}
 
 	public Layout leavingUnused(int hosts) {
-		return new Layout(this.advice, this.shape, this.before, hosts, this.notices);
+		return new Layout(this.advice, this.shape, this.before, hosts, this.notices, this.causes);
 	}
 
 	public Layout changedFrom(Nodes running) {
-		return new Layout(this.advice, this.shape, running, this.unused, this.notices);
+		return new Layout(this.advice, this.shape, running, this.unused, this.notices, this.causes);
 	}
 
 	public Layout notingFirst(List<Finding> first) {
 		List<Finding> all = new ArrayList<>(first);
 		all.addAll(this.notices);
-		return new Layout(this.advice, this.shape, this.before, this.unused, all);
+		return new Layout(this.advice, this.shape, this.before, this.unused, all, this.causes);
+	}
+
+	public Layout because(Subject subject, Cause cause) {
+		Map<Subject, Cause> all = new HashMap<>(this.causes);
+		all.put(subject, cause);
+		return new Layout(this.advice, this.shape, this.before, this.unused, this.notices, all);
+	}
+
+	public Layout with(Advice other) {
+		return new Layout(other, this.shape, this.before, this.unused, this.notices, this.causes);
+	}
+
+	/** Marks the layout as the request's choice, and not the advisor's. */
+	public Layout imposed(Message because) {
+		return this.advice.given().isPresent() ? this : with(this.advice.imposed(because.english()));
 	}
 
 }

@@ -95,11 +95,7 @@ public final class LayoutNotices {
 
 	/** Names a requirement that the usual settings would have missed. */
 	public static Finding otherSettings(Trial usual, Trial chosen) {
-		String gained = usual.unmet()
-			.stream()
-			.filter((question) -> chosen.statuses().get(question) != usual.statuses().get(question))
-			.findFirst()
-			.orElse("host-failures");
+		String gained = chosen.gainOver(usual);
 		String key = usual.nodes().single() ? "search.backups"
 				: chosen.nodes().single() ? "search.servers"
 						: (chosen.nodes().hosts() < usual.nodes().hosts() && !chosen.nodes().has(Role.ETCD))

@@ -15,6 +15,7 @@ import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Named;
@@ -89,6 +90,15 @@ public final class Layouts {
 	/** The sizes that the answers allow, the most preferred first. */
 	public List<Nodes> sizes(Answers answers) {
 		return Sizes.of(this.book, ruled(answers)).toList();
+	}
+
+	/**
+	 * Returns whether a rule gives etcd or HAProxy its own hosts, whatever the search
+	 * finds.
+	 */
+	public boolean separatesLayers(Answers answers) {
+		Nodes least = Sizes.least(this.book, ruled(answers));
+		return least.dedicated(Role.HAPROXY) > 0 || !least.etcdOnDatabaseHosts();
 	}
 
 	/** The layout for one of the {@link Sizes}. */

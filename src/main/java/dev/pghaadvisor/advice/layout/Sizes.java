@@ -76,7 +76,7 @@ public final class Sizes {
 		if (ruled.single() || limit.compareTo(HostsAvailable.THREE) < 0) {
 			return Stream.of(ruled);
 		}
-		Nodes least = ruled.hasWitness() ? least(book, answers, ruled) : ruled;
+		Nodes least = least(book, advice);
 		return Stream
 			.concat(answers.is("sites", "two-and-witness") ? Stream.empty() : Stream.of(least),
 					within(answers, ruled.design(), limit.most()))
@@ -87,7 +87,12 @@ public final class Sizes {
 	}
 
 	/** The rules' size without the needs that only the search can size. */
-	private static Nodes least(RuleBook book, Answers answers, Nodes ruled) {
+	static Nodes least(RuleBook book, Advice advice) {
+		Answers answers = advice.answers();
+		Nodes ruled = advice.settings().value(Footprint.CHOICE).nodes();
+		if (!ruled.hasWitness()) {
+			return ruled;
+		}
 		Map<String, String> plain = Map.of("host-failures", "one", "reporting", "none", "sites",
 				answers.is("sites", "two-and-witness") ? "three" : answers.options().getOrDefault("sites", ""));
 		Nodes size = Footprint.CHOICE.read(book.size(answers, plain, ruled.design())).nodes();

@@ -7,16 +7,20 @@ import java.util.function.Supplier;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Assessment;
+import dev.pghaadvisor.forecast.Availability;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.forecast.Requirements;
+import dev.pghaadvisor.forecast.Shortfalls;
 import dev.pghaadvisor.forecast.TypedAssumptions;
 import dev.pghaadvisor.plan.BrokenInvariantException;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.questionnaire.Answers;
 
 import org.springframework.util.function.SingletonSupplier;
 
@@ -26,7 +30,13 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class Trial {
 
-	private final Assessment assessment;
+	/** Another design or entry point moves the longest outage by less than this. */
+private static final int DESIGN_SECONDS = 14;
+
+/** Another design moves the yearly downtime by less than this share. */
+private static final double DESIGN_SHARE = 0.1;
+
+private final Assessment assessment;
 
 	private final Supplier<Map<String, Requirement.Status>> statuses;
 
@@ -74,6 +84,29 @@ public final class Trial {
 		return sketch().shape().nodes();
 	}
 
+	/** All machines to order, with those for backups and a second site. */
+	public int machines() {
+		return OtherSite.of(sketch()).map(OtherSite::total).orElse(sketch().allHosts().size());
+	}
+
+	/**
+	 * Returns whether no requirement has a worse verdict here than in the other cluster.
+	 */
+	public boolean meetsAsMuchAs(Trial other) {
+		return other.unmet().containsAll(unmet()) && other.missed().containsAll(missed());
+	}
+
+	/**
+	 * A requirement that the other cluster leaves unmet, and whose verdict differs here.
+	 */
+	public String gainOver(Trial other) {
+		return other.unmet()
+			.stream()
+			.filter((question) -> statuses().get(question) != other.statuses().get(question))
+			.findFirst()
+			.orElse("host-failures");
+	}
+
 	/** A question without a verdict asks for nothing, so it is met. */
 	public boolean meets(String question) {
 		return statuses().getOrDefault(question, Requirement.Status.MET) == Requirement.Status.MET;
@@ -105,7 +138,20 @@ public final class Trial {
 		return unmet().stream().anyMatch((question) -> Requirements.isWithinReach(question, this.assessment));
 	}
 
-	/** Returns whether the full plan keeps every invariant. */
+	public boolean isCloseToAvailabilityTarget() {
+Availability year = this.assessment.availability();
+double downtime = year.machineSeconds() + year.peopleSeconds();
+return Math.abs(downtime - year.budgetSeconds()) < DESIGN_SHARE * downtime;
+}
+
+/** Returns false if every requirement is too clearly met or missed for the design to matter. */
+public boolean mightDependOnDesign() {
+Answers answers = sketch().advice().answers();
+boolean closeToLimit = this.assessment.outage().seconds() + DESIGN_SECONDS > Shortfalls.allowedOutage(answers) && Requirements.isWithinReach("rto", this.assessment);
+return closeToLimit || !answers.is("read-scaling", "none");
+}
+
+/** Returns whether the full plan keeps every invariant. */
 	public boolean isSound() {
 		return this.sound.get();
 	}

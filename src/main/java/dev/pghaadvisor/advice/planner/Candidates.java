@@ -3,11 +3,15 @@ package dev.pghaadvisor.advice.planner;
 import java.util.List;
 import java.util.Map;
 
+import dev.pghaadvisor.advice.layout.Cause;
 import dev.pghaadvisor.advice.layout.Layout;
 import dev.pghaadvisor.advice.layout.Layouts;
+import dev.pghaadvisor.advice.layout.Subject;
 import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -22,12 +26,12 @@ sealed interface Candidates {
 
 	Layout layout(Answers answers, Nodes size);
 
-	/** Every size of one design that the answers allow. */
-	record AnySize(Layouts layouts) implements Candidates {
+	/** Every size of one design that the answers allow, up to a number of hosts. */
+	record AnySize(Layouts layouts, int mostHosts) implements Candidates {
 
 		@Override
 		public List<Nodes> sizes(Answers answers) {
-			return this.layouts.sizes(answers);
+			return this.layouts.sizes(answers).stream().filter((size) -> size.hosts() <= this.mostHosts).toList();
 		}
 
 		@Override
@@ -37,7 +41,8 @@ sealed interface Candidates {
 
 		@Override
 		public Layout layout(Answers answers, Nodes size) {
-			return this.layouts.ofSize(answers, size);
+			Finding rule = this.layouts.ruled(answers).settings().reason(Footprint.CHOICE.id());
+			return this.layouts.ofSize(answers, size).because(Subject.MACHINES, new Cause.ByRule(rule));
 		}
 
 	}
@@ -57,7 +62,8 @@ sealed interface Candidates {
 
 		@Override
 		public Layout layout(Answers answers, Nodes size) {
-			return this.layouts.imposed(answers, this.built, this.because);
+			return this.layouts.imposed(answers, this.built, this.because)
+				.because(Subject.MACHINES, new Cause.ByRequest());
 		}
 
 	}

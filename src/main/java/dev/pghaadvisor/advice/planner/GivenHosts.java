@@ -62,8 +62,7 @@ record GivenHosts(AskedLayout asked, Layouts layouts, Search search) {
 		if (own.equals(usual.nodes())) {
 			return Optional.empty();
 		}
-		Layout layout = this.search.bestOn(this.layouts, withEntryPoint(own, usual.entry()),
-				LayoutNotices.whyStated(this.asked));
+		Layout layout = withFixedRoles(withEntryPoint(own, usual.entry()), LayoutNotices.whyStated(this.asked));
 		return Optional.of(layout.notingFirst(LayoutNotices.ofRoles(ruled(), advised, own, this.asked)));
 	}
 
@@ -73,13 +72,16 @@ record GivenHosts(AskedLayout asked, Layouts layouts, Search search) {
 		if (asAdvised && unused == 0) {
 			return advised;
 		}
-		Layout layout = asAdvised ? advised
-				: this.search.bestOn(this.layouts, roles, Message.of("layout.counted.entered", count()));
+		Layout layout = asAdvised ? advised : withFixedRoles(roles, Message.of("layout.counted.entered", count()));
 		if (unused < 0 || count() < SMALLEST_CLUSTER) {
 			// If the number is wrong, the inventory's error says how many to enter.
 			return layout;
 		}
 		return layout.leavingUnused(unused).noting(LayoutNotices.ofCount(roles.nodes(), advised.nodes(), this.asked));
+	}
+
+	Layout withFixedRoles(Built roles, Message because) {
+		return this.search.bestOn(this.layouts, roles, because);
 	}
 
 	private Built withEntryPoint(Nodes nodes, ClientAccess usual) {

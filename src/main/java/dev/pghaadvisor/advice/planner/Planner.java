@@ -5,82 +5,136 @@ import java.util.Optional;
 import dev.pghaadvisor.advice.intent.AskedLayout;
 import dev.pghaadvisor.advice.intent.DesignWish;
 import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.layout.Cause;
 import dev.pghaadvisor.advice.layout.Layout;
 import dev.pghaadvisor.advice.layout.LayoutNotices;
 import dev.pghaadvisor.advice.layout.Layouts;
+import dev.pghaadvisor.advice.layout.Sizes;
+import dev.pghaadvisor.advice.layout.Standing;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.RuleBook;
-import dev.pghaadvisor.text.Message;
 
 /**
  * Chooses the cluster for one request: a new one, one on given hosts, or the one that
  * runs.
+ *
+ * <p>
+ * A new cluster is chosen in three steps:
+ * <ol>
+ * <li>The rules favour a design, and the {@link Search} finds its best cluster. That is
+ * the first candidate that meets the most needs, as {@link Standing} counts them.
+ * Candidates start with the size that the rules name, and then grow.
+ * <li>The other design wins the {@link DesignContest} if it meets more needs on as many
+ * machines, or the same needs on fewer. It can't beat a design that a rule requires, or
+ * win by saving hosts that a rule adds on purpose.
+ * <li>If the request asks for a design, it gets that design's best cluster instead.
+ * </ol>
+ *
+ * <p>
+ * A candidate is a size together with the answers that the user left open. Add a new
+ * arrangement of hosts to {@link Sizes#ALL}, and a new setting to try, such as a
+ * replication mode, to {@link OpenAnswers#alternatives}. Each step records the
+ * {@link Cause} of its decisions in the {@link Layout}.
  */
 public final class Planner {
 
 	private final AskedLayout asked;
 
-	private final Layouts favoured;
+	private final Layouts favouredDesign;
 
-	private final Layouts wished;
+	private final Layouts wishedDesign;
 
 	private final Search search;
+
+	private final DesignContest contest;
 
 	private final GivenHosts hosts;
 
 	public Planner(RuleBook book, Intent intent) {
 		this.asked = intent.layout();
-		this.favoured = Layouts.favoured(book, this.asked);
-		this.wished = this.favoured.asWished();
+		this.favouredDesign = Layouts.favoured(book, this.asked);
+		this.wishedDesign = this.favouredDesign.asWished();
 		this.search = new Search(intent);
-		this.hosts = new GivenHosts(this.asked, this.wished, this.search);
+		this.contest = new DesignContest(intent, this.favouredDesign, this.search);
+		this.hosts = new GivenHosts(this.asked, this.wishedDesign, this.search);
 	}
 
+	/**
+	 * Returns empty if no design fits the answers, and no cluster is running.
+	 * @throws InvalidInventoryException if the roles are unsafe, or out of a running
+	 * cluster's reach
+	 */
 	public Optional<Layout> layout() {
-		if (this.asked.running() != null) {
-			return Optional.of(keepRunningCluster(this.asked.running()));
+		Optional<Recommended> recommended = searchBothDesigns();
+		Built running = this.asked.running();
+		if (running != null) {
+			return Optional.of(new RunningCluster(running, this.hosts).keep(recommended));
 		}
-		return chooseNewCluster().map(this.hosts::place).map(this::noteWish);
+		if (recommended.isEmpty()) {
+			return Optional.empty();
+		}
+		Layout layout = followWish(recommended.get());
+		if (this.asked.namesHosts()) {
+			layout = this.hosts.place(layout);
+		}
+		layout = noteWish(layout, recommended.get());
+		return Optional.of(recommended.get().addReasonTo(layout));
 	}
 
-	public Optional<Layout> chooseNewCluster() {
-		return this.search.bestOf(this.wished);
+	private Optional<Recommended> searchBothDesigns() {
+		Optional<Layout> favourite = this.search.bestOf(this.favouredDesign);
+		if (favourite.isEmpty()) {
+			return Optional.empty();
+		}
+		Optional<DesignContest.Upset> upset = this.contest.challenge(favourite.get());
+		return Optional.of(new Recommended(favourite.get(), upset));
 	}
 
-	private Layout keepRunningCluster(Built running) {
-		Optional<Layout> advised = chooseNewCluster();
-		Optional<Layout> changed = this.hosts.withOwnRoles(running, advised.map(Layout::nodes).orElse(running.nodes()));
-		if (changed.isPresent()) {
-			return changed.get().changedFrom(running.nodes());
-		}
-		if (advised.isPresent() && advised.get().built().equals(running)) {
-			return advised.get();
-		}
-		return this.search.bestOn(this.favoured, running, Message.of("layout.running.built"))
-			.noting(LayoutNotices.ofRunning(running, advised.map(Layout::shape)));
-	}
-
-	private Layout noteWish(Layout layout) {
+	private Layout followWish(Recommended recommended) {
 		DesignWish wish = this.asked.wish();
-		if (wish == null || layout.design() != rulesAdvice().design()) {
+		if (wish == null || recommended.grants(wish)) {
+			return recommended.layout();
+		}
+		return this.search.bestOf(this.wishedDesign).orElseThrow();
+	}
+
+	/** Tells the user if their design is impossible, or isn't the recommended one. */
+	private Layout noteWish(Layout layout, Recommended recommended) {
+		DesignWish wish = this.asked.wish();
+		boolean hostsDecided = layout.design() != rulesAdvice().design();
+		if (wish == null || hostsDecided) {
 			return layout;
 		}
-		if (wish.design() != layout.design()) {
+		if (layout.design() != wish.design()) {
 			return layout.noting(LayoutNotices.ofImpossibleWish(wish));
 		}
-		return rulesAdvice().given().isPresent() ? layout.noting(LayoutNotices.ofWish(wish)) : layout;
-	}
-
-	/** What the rules say before any search, in the design that the request asks for. */
-	public Advice rulesAdvice() {
-		return this.wished.ruled(this.search.preferredAnswers());
+		if (layout.design() == recommended.layout().design()) {
+			return layout;
+		}
+		return layout.imposed(wish.because()).noting(LayoutNotices.ofWish(wish));
 	}
 
 	/** Judges the request's cluster without planning it in full. */
 	public Optional<Trial> trial() {
 		return layout().flatMap(this.search::judge);
+	}
+
+	/** The cluster that the request gets before its hosts are placed. */
+	public Optional<Layout> newCluster() {
+		return searchBothDesigns().map(this::followWish);
+	}
+
+	public Optional<Design> designThatBeatsTheFavourite() {
+		return searchBothDesigns().flatMap(Recommended::upset).map((upset) -> upset.winner().design());
+	}
+
+	/** What the rules say before any search, in the design that the request asks for. */
+	public Advice rulesAdvice() {
+		return this.wishedDesign.ruled(this.search.preferredAnswers());
 	}
 
 }

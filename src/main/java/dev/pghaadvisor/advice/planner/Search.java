@@ -7,10 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 
 import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.layout.Cause;
 import dev.pghaadvisor.advice.layout.Layout;
 import dev.pghaadvisor.advice.layout.LayoutNotices;
 import dev.pghaadvisor.advice.layout.Layouts;
 import dev.pghaadvisor.advice.layout.Standing;
+import dev.pghaadvisor.advice.layout.Subject;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.Nodes;
@@ -41,7 +43,12 @@ final class Search {
 
 	/** Returns empty if the answers rule out every cluster. */
 	Optional<Layout> bestOf(Layouts design) {
-		return best(new Candidates.AnySize(design));
+		return best(new Candidates.AnySize(design, Integer.MAX_VALUE));
+	}
+
+	/** Like {@link #bestOf}, without the sizes that have more hosts. */
+	Optional<Layout> bestWithin(Layouts design, int hosts) {
+		return best(new Candidates.AnySize(design, hosts));
 	}
 
 	/** Chooses the open answers for roles that the request dictates. */
@@ -66,7 +73,24 @@ final class Search {
 		if (best != bestSize) {
 			best = best.noting(LayoutNotices.otherSettings(judge(usual).orElseThrow(), judge(best).orElseThrow()));
 		}
-		return Optional.of(best);
+		return Optional.of((best == usual) ? best : recordWhyItWon(best, usual));
+	}
+
+	private Layout recordWhyItWon(Layout best, Layout usual) {
+		Trial winner = judge(best).orElseThrow();
+		Trial loser = judge(usual).orElseThrow();
+		Cause need = new Cause.ByNeed(winner.gainOver(loser), loser);
+		Layout recorded = best;
+		if (!winner.nodes().equals(loser.nodes())) {
+			recorded = recorded.because(Subject.MACHINES, need);
+		}
+		if (!winner.sketch().synchronous().equals(loser.sketch().synchronous())) {
+			recorded = recorded.because(Subject.REPLICATION, need);
+		}
+		if (best.shape().addOns().backups() != usual.shape().addOns().backups()) {
+			recorded = recorded.because(Subject.BACKUPS, need);
+		}
+		return recorded;
 	}
 
 	/** Stops once no size could meet more. */

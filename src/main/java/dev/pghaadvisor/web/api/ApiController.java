@@ -13,6 +13,7 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.BundleKind;
+import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.report.ClusterChange;
 import dev.pghaadvisor.report.ReportView;
 import dev.pghaadvisor.report.ReportWriter;
@@ -163,11 +164,16 @@ class ApiController {
 		return Optional.ofNullable(recommendation.plan()).orElseThrow(() -> new NoBundleException(recommendation));
 	}
 
+	@Parameter(name = RequestVersion.KEY, in = ParameterIn.QUERY,
+			description = "With 2, a default that the answers rule out has the status consequence.",
+			schema = @Schema(type = "integer", example = RequestVersion.LATEST))
 	@GetMapping("/reports/{token}")
-	StoredDocument report(@PathVariable String token) {
+	StoredDocument report(@PathVariable String token, HttpServletRequest request) {
+		RequestVersion version = ApiRequest.version(request);
 		StoredReport report = FoundReport.of(this.reports.find(token));
 		return new StoredDocument(report.token(), this.properties.link("/r/" + report.token()), report.created(),
-				report.rulesVersion(), report.generatorVersion(), report.answers(), report.inventory(), report.view());
+				report.rulesVersion(), report.generatorVersion(), report.answers(), report.inventory(),
+				(version == RequestVersion.TWO) ? report.view() : report.view().withReleasedStatuses());
 	}
 
 	@ApiResponse(responseCode = "204")

@@ -12,9 +12,11 @@ import java.util.Optional;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.text.Messages;
 import dev.pghaadvisor.web.server.FilesParameter;
 import dev.pghaadvisor.yaml.FileText;
 import dev.pghaadvisor.yaml.YamlReader;
@@ -68,7 +70,22 @@ final class ApiRequest {
 	 */
 	static ClusterRequest read(HttpServletRequest request) throws IOException {
 		byte[] bytes = body(request);
-		return isYaml(request) ? yaml(bytes, "") : json(tree(bytes));
+		return withVersionOf(request, isYaml(request) ? yaml(bytes, "") : json(tree(bytes)));
+	}
+
+	/**
+	 * Reads the URL's version.
+	 * @throws BadRequestException if that version doesn't exist
+	 */
+	static RequestVersion version(HttpServletRequest request) {
+		return RequestVersion.parse(request.getParameter(RequestVersion.KEY))
+			.orElseThrow(
+					() -> new BadRequestException("The URL has an unknown version.", List.of(RequestVersion.UNKNOWN)));
+	}
+
+	private static ClusterRequest withVersionOf(HttpServletRequest request, ClusterRequest body) {
+		RequestVersion inUrl = version(request);
+		return (inUrl == RequestVersion.UNSTATED) ? body : body.in(inUrl);
 	}
 
 	private static boolean isYaml(HttpServletRequest request) {
@@ -91,6 +108,7 @@ final class ApiRequest {
 			.map((side) -> root.path(side).isString()
 					? yaml(root.path(side).asString().getBytes(StandardCharsets.UTF_8), "")
 					: isYaml(request) ? yaml(bytes, "/" + side) : json(root.path(side)))
+			.map((body) -> withVersionOf(request, body))
 			.toList();
 	}
 
@@ -142,7 +160,7 @@ final class ApiRequest {
 		}
 		root.propertyNames()
 			.stream()
-			.filter((name) -> !FIELDS.contains(name) && !name.equals(RULES_VERSION)
+			.filter((name) -> !FIELDS.contains(name) && !name.equals(RULES_VERSION) && !name.equals(RequestVersion.KEY)
 					&& !name.equals(FilesParameter.NAME))
 			.forEach((name) -> errors.add(new InputError(Printable.of(name), "This field doesn't exist", FIELDS)));
 		Optional<BundleKind> files = root.has(FilesParameter.NAME)
@@ -151,13 +169,19 @@ final class ApiRequest {
 		if (files.isEmpty()) {
 			errors.add(FilesParameter.INVALID);
 		}
+		Optional<RequestVersion> version = RequestVersion
+			.parse(root.hasNonNull(RequestVersion.KEY) ? root.path(RequestVersion.KEY).asString("") : null);
+		if (version.isEmpty()) {
+			errors.add(RequestVersion.UNKNOWN);
+		}
 		Map<String, String> answers = answers(root.path("answers"), errors);
 		Map<String, Object> inventory = inventory(root.path("inventory"), errors);
 		if (!errors.isEmpty()) {
 			throw new BadRequestException("The request doesn't match the documented format.",
 					errors.stream().limit(MAX_ERRORS).toList());
 		}
-		return new ClusterRequest(answers, inventory, root.path(RULES_VERSION).stringValue(null), files.orElseThrow());
+		return new ClusterRequest(answers, inventory, root.path(RULES_VERSION).stringValue(null), files.orElseThrow(),
+				version.orElseThrow());
 	}
 
 	private static Map<String, String> answers(JsonNode node, List<InputError> errors) {

@@ -21,11 +21,13 @@ import io.swagger.v3.oas.annotations.parameters.RequestBody;
  * @param rulesVersion the rules version from an answers.yaml file
  */
 @Schema(name = "Request")
-record RequestShape(
+record RequestShape(@Schema(
+		description = "With 2, the request means what the wizard means. Without a version, it keeps the meaning that it had in earlier releases. It also works as a URL parameter.",
+		example = "2") Integer version,
+
 		@Schema(description = "Maps each question id to an option id or not-sure (see /api/v1/questionnaire). Omitted "
-				+ "questions use their defaults. Add derive: all to get the wizard's suggestions for omitted answers "
-				+ "and hardware, or derive: hardware for the hardware alone.",
-				example = EXAMPLE_ANSWERS) Map<String, String> answers,
+				+ "questions get the wizard's suggestions in version 2. Without a version, they use fixed defaults, "
+				+ "unless you add derive: all.", example = EXAMPLE_ANSWERS) Map<String, String> answers,
 		@Schema(description = "Missing fields use their defaults. If you omit the hosts, example names and addresses are used.") InventoryShape inventory,
 		@Schema(description = "The value from a bundle's answers.yaml. If set, unanswered questions keep the behaviour of "
 				+ "the release that wrote the file.", example = "ee46639e30328091") String rulesVersion) {
@@ -49,11 +51,15 @@ record RequestShape(
 	/** Marks an operation that accepts this body. */
 	@Target(ElementType.METHOD)
 	@Retention(RetentionPolicy.RUNTIME)
-	@Operation(requestBody = @RequestBody(required = true,
-			content = {
-					@Content(mediaType = "application/json", schema = @Schema(implementation = RequestShape.class),
-							examples = @ExampleObject("{\"answers\": " + EXAMPLE_ANSWERS + "}")),
-					@Content(mediaType = "application/yaml", schema = @Schema(implementation = RequestShape.class)) }))
+	@Operation(
+			requestBody = @RequestBody(required = true,
+					content = {
+							@Content(mediaType = "application/json",
+									schema = @Schema(implementation = RequestShape.class),
+									examples = @ExampleObject("{\"version\": 2, \"answers\": " + EXAMPLE_ANSWERS
+											+ "}")),
+							@Content(mediaType = "application/yaml",
+									schema = @Schema(implementation = RequestShape.class)) }))
 	@interface Taken {
 
 	}

@@ -10,6 +10,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.rules.Design;
 
 import org.springframework.util.MultiValueMap;
@@ -40,6 +41,9 @@ public record Draft(GivenAnswers given, HostTable table, AssumptionForm assumpti
 	 */
 	public Map<String, String> forFiles() {
 		Map<String, String> parameters = this.given.forFiles();
+		if (!this.given.carried().containsKey(RequestVersion.KEY)) {
+			parameters.remove(RequestVersion.KEY);
+		}
 		parameters.putAll(this.assumptions.carried());
 		return parameters;
 	}
@@ -71,7 +75,8 @@ public record Draft(GivenAnswers given, HostTable table, AssumptionForm assumpti
 	}
 
 	private Map<String, String> with(Map<String, String> own) {
-		Map<String, String> fields = forFiles();
+		Map<String, String> fields = this.given.forFiles();
+		fields.putAll(this.assumptions.carried());
 		fields.putAll(own);
 		fields.putIfAbsent(Built.DESIGN,
 				this.recommendation.keepsEarlierDesign() ? Design.SIMPLE.id() : Built.RECOMMENDED);

@@ -16,6 +16,7 @@ import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.network.EtcdEndpoint;
 import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.questionnaire.RequestVersion;
 
 import org.springframework.stereotype.Component;
 import org.springframework.util.LinkedMultiValueMap;
@@ -43,13 +44,15 @@ public class Drafts {
 	}
 
 	public Draft ofLink(GivenAnswers given, MultiValueMap<String, String> query) {
-		return draft(given, HostTable.of(new LinkedMultiValueMap<>()), query,
+		return draft(given.inLatestVersion(), HostTable.of(new LinkedMultiValueMap<>()), query,
 				this.advisor.consult(given.onPage(), given.built()), List.of());
 	}
 
 	public Draft ofForm(MultiValueMap<String, String> form) {
 		MultiValueMap<String, String> typed = CarriedOver.derivedAgain(withOtherAnswers(form));
-		return ofForm(GivenAnswers.among(this.advisor.questionnaire(), typed), typed);
+		GivenAnswers given = GivenAnswers.among(this.advisor.questionnaire(), typed);
+		boolean asksAnew = form.containsKey(INSTEAD) || !TypedInventory.json(typed).containsKey("hosts");
+		return ofForm(asksAnew ? given.inLatestVersion() : given, typed);
 	}
 
 	public Draft ofForm(GivenAnswers given, MultiValueMap<String, String> typed) {
@@ -71,7 +74,7 @@ public class Drafts {
 		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>(form);
 		typed.remove(StatedSize.FIELD);
 		typed.setAll(other.built());
-		return ofForm(other, typed);
+		return ofForm(form.containsKey(RequestVersion.KEY) ? other.inLatestVersion() : other, typed);
 	}
 
 	/**

@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
@@ -18,6 +21,7 @@ import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
+import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
@@ -46,12 +50,29 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 	/** Model attribute that holds the page's answers. */
 	public static final String CURRENT = "current";
 
+	/**
+	 * A form sends every answer, so this field lists the questions that the user hasn't
+	 * touched.
+	 */
+	private static final String PRESELECTED = "preselected";
+
+	/** The parameters that say how to read the answers. */
+	private static final Set<String> MODIFIERS = Set.of(Derive.KEY, RequestVersion.KEY, PRESELECTED);
+
 	/** Reads a query string. */
 	public static GivenAnswers of(Questionnaire questionnaire, MultiValueMap<String, String> query) {
 		Map<String, String> raw = new LinkedHashMap<>();
 		List<String> replaced = new ArrayList<>();
 		List<Prompt> derived = new ArrayList<>();
-		boolean superfluous = false;
+		boolean superfluous = query.containsKey(PRESELECTED);
+		List<String> untouched = List.of(Objects.toString(query.getFirst(PRESELECTED), "").split(" "));
+		Optional<RequestVersion> version = RequestVersion.among(query.toSingleValueMap(), questionnaire);
+		if (version.isEmpty()) {
+			replaced.add(Messages.text("version.unknown"));
+		}
+		else if (version.get() == RequestVersion.TWO) {
+			raw.put(RequestVersion.KEY, RequestVersion.LATEST);
+		}
 		Optional<Derive> derive = Optional.ofNullable(query.getFirst(Derive.KEY))
 			.filter((typed) -> !questionnaire.asks(Derive.KEY))
 			.flatMap((typed) -> Named.find(Derive.class, typed.strip().toLowerCase(Locale.ROOT)));
@@ -66,10 +87,13 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 				continue;
 			}
 			String value = question.meant(values.get(0));
+			if (untouched.contains(question.id()) && value.equals(question.defaultOption())
+					&& !omitted.derives(question.id())) {
+				continue;
+			}
 			if (question.accepts(value)) {
 				raw.put(question.id(), value);
-				superfluous |= (value.equals(question.defaultOption()) && !omitted.derives(question.id()))
-						|| values.size() > 1 || !value.equals(values.get(0));
+				superfluous |= values.size() > 1 || !value.equals(values.get(0));
 			}
 			else if (value.equals(Prompt.DERIVED)) {
 				derived.add(questionnaire.prompt(question.id()));
@@ -100,7 +124,7 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		query.keySet()
 			.stream()
 			.filter((name) -> !name.equals(StatedSize.FIELD))
-			.filter((name) -> !name.equals(STEP) && !name.equals(Derive.KEY) && !questionnaire.asks(name))
+			.filter((name) -> !name.equals(STEP) && !MODIFIERS.contains(name) && !questionnaire.asks(name))
 			.filter((name) -> !(query.containsKey("size") && Built.FIELDS.contains(name)) && !built.containsKey(name))
 			.limit(5)
 			.forEach((name) -> replaced
@@ -147,21 +171,54 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 					.equals(this.answers.options());
 	}
 
+	/** The value of a form's field "preselected". */
+	public String preselected() {
+		return this.answers.questionnaire()
+			.questions()
+			.stream()
+			.map(Question::id)
+			.filter((question) -> !this.answers.isAsked(question) && !this.answers.derives(question))
+			.collect(Collectors.joining(" "));
+	}
+
+	/**
+	 * Marks a new cluster's answers as version 2, so that they keep their meaning once a
+	 * form adds hosts. Without hosts, derive=all means the same.
+	 */
+	GivenAnswers inLatestVersion() {
+		if (running() || this.answers.derive() != Derive.ALL || this.answers.questionnaire().asks(RequestVersion.KEY)) {
+			return this;
+		}
+		return new GivenAnswers(this.answers.with(Map.of(RequestVersion.KEY, RequestVersion.LATEST)), this.built,
+				this.replaced, this.canonical);
+	}
+
+	private Map<String, String> withVersion() {
+		Map<String, String> given = this.answers.given();
+		if (this.answers.version() == RequestVersion.TWO) {
+			given.put(RequestVersion.KEY, RequestVersion.LATEST);
+			if (!this.answers.questionnaire().asks(Derive.KEY)) {
+				given.put(Derive.KEY, this.answers.derive().id());
+			}
+		}
+		return given;
+	}
+
 	/** Parameters for a link to another page. */
 	public Map<String, String> carried() {
-		Map<String, String> carried = new LinkedHashMap<>(this.answers.given());
+		Map<String, String> carried = running() ? withVersion() : this.answers.given();
 		carried.putAll(this.built);
 		return carried;
 	}
 
 	/** The answers as the request gave them. */
 	public Map<String, String> asked() {
-		return (this.answers.derive() == Derive.HARDWARE) ? onPage() : this.answers.given();
+		return (this.answers.derive() == Derive.HARDWARE) ? onPage() : withVersion();
 	}
 
 	/** The answers as pages use them: a new cluster's hardware follows the workload. */
 	public Map<String, String> onPage() {
-		Map<String, String> given = this.answers.given();
+		Map<String, String> given = withVersion();
 		if (!running() && !this.answers.questionnaire().asks(Derive.KEY)) {
 			given.putIfAbsent(Derive.KEY, Derive.HARDWARE.id());
 		}
@@ -201,7 +258,7 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 		MultiValueMap<String, String> answers = new LinkedMultiValueMap<>(typed);
 		Map<String, String> built = built(typed);
 		answers.keySet()
-			.removeIf((name) -> !questionnaire.asks(name) && !name.equals(Derive.KEY) && !name.equals(StatedSize.FIELD)
+			.removeIf((name) -> !questionnaire.asks(name) && !MODIFIERS.contains(name) && !name.equals(StatedSize.FIELD)
 					&& !built.containsKey(name));
 		return of(questionnaire, answers);
 	}

@@ -48,18 +48,19 @@ class ReadableParameters extends OncePerRequestFilter {
 			response.sendError(HttpServletResponse.SC_BAD_REQUEST);
 			return;
 		}
-		if (request.getMethod().equals("POST") && request.getQueryString() != null && !choosesFiles(request)) {
+		if (request.getMethod().equals("POST") && request.getQueryString() != null && !hasOnlyApiOptions(request)) {
 			response.sendError(HttpServletResponse.SC_BAD_REQUEST);
 			return;
 		}
 		chain.doFilter(readable, response);
 	}
 
-	/** The API's body is an answers.yaml, which doesn't say which zip to send. */
-	private static boolean choosesFiles(HttpServletRequest request) {
-		return request.getRequestURI().equals("/api/v1/bundle.zip")
-				&& request.getQueryString().matches(FilesParameter.NAME + "=\\w*");
-	}
+	/** The API's body is an answers.yaml, which needn't say its version or which zip to send. */
+private static boolean hasOnlyApiOptions(HttpServletRequest request) {
+String route = request.getRequestURI();
+String option = route.equals("/api/v1/bundle.zip") ? "version=[\\w.]*|" + FilesParameter.NAME + "=\\w*" : "version=[\\w.]*";
+return route.startsWith("/api/v1/") && Stream.of(request.getQueryString().split("&", -1)).allMatch((pair) -> pair.matches(option));
+}
 
 	/**
 	 * The container's limits are sized for a review. Other forms stay far below 64 KB,

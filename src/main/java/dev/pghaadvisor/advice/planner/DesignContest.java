@@ -1,0 +1,120 @@
+package dev.pghaadvisor.advice.planner;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.layout.Cause;
+import dev.pghaadvisor.advice.layout.Layout;
+import dev.pghaadvisor.advice.layout.Layouts;
+import dev.pghaadvisor.advice.layout.Standing;
+import dev.pghaadvisor.advice.layout.Subject;
+import dev.pghaadvisor.advice.layout.Trial;
+import dev.pghaadvisor.forecast.OutageBound;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.shape.HostsAvailable;
+import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Effect;
+import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Words;
+import dev.pghaadvisor.text.Message;
+
+/**
+ * Lets the other design challenge the best cluster of the design that the rules favour.
+ */
+record DesignContest(Intent intent, Layouts favoured, Search search) {
+
+	private static final int SMALLEST_CLUSTER = 3;
+
+	
+
+	/**
+	 * The other design's win.
+	 *
+	 * @param reason the finding that overrules the rules
+	 */
+	record Upset(Layout winner, Finding reason) {
+	}
+
+	/** Returns empty if the favourite stands. */
+	Optional<Upset> challenge(Layout favourite) {
+		Design other = favourite.design().other();
+		Trial known = judge(favourite).orElse(null);
+		if (known == null || !favourite.advice().allows(other) || isUnbeatable(known)) {
+			return Optional.empty();
+		}
+		Layout rival = this.search.bestWithin(this.favoured.in(other), favourite.nodes().hosts()).orElse(null);
+		Trial challenger = (rival != null && rival.design() == other) ? judge(rival).orElse(null) : null;
+		if (rival == null || challenger == null || !isNoWorse(challenger, known)) {
+			return Optional.empty();
+		}
+		if (meetsMore(challenger, known) && challenger.isSound()) {
+			return Optional.of(winByNeed(rival, challenger, known));
+		}
+		if (savesMachines(challenger, known) && challenger.isSound()) {
+			return Optional.of(winByMachines(rival, challenger, favourite, known));
+		}
+		return Optional.empty();
+	}
+
+	/** Most requests end here, which saves them a second search. */
+	private static boolean isUnbeatable(Trial favourite) {
+return favourite.nodes().hosts() <= SMALLEST_CLUSTER && !favourite.mightImprove() && favourite.meets("read-scaling") && favourite.meets("routing") && (favourite.meets("availability") || !favourite.isCloseToAvailabilityTarget());
+}
+
+	private static boolean isNoWorse(Trial challenger, Trial favourite) {
+		return !challenger.nodes().single() && challenger.meetsAsMuchAs(favourite)
+				&& challenger.machines() <= favourite.machines();
+	}
+
+	private static boolean meetsMore(Trial challenger, Trial favourite) {
+		return !favourite.meetsAsMuchAs(challenger) && Standing.isPreferred(challenger, favourite);
+	}
+
+	/**
+	 * Hosts that a rule adds on purpose are no waste, and neither are those that keep
+	 * data safer.
+	 */
+	private boolean savesMachines(Trial challenger, Trial favourite) {
+		return challenger.machines() < favourite.machines() && !challenger.isLessDurableThan(favourite)
+				&& !this.favoured.separatesLayers(this.search.preferredAnswers());
+	}
+
+	/**
+	 * A user who sets their load balancer's probes can speed them up without another
+	 * design.
+	 */
+	private Optional<Trial> judge(Layout layout) {
+		boolean ownProbes = layout.shape().entry() == ClientAccess.EXTERNAL_LB
+				&& this.intent.states(InventoryFields.PROBE_INTERVAL_SECONDS);
+		return ownProbes ? Trial.of(layout, true) : this.search.judge(layout);
+	}
+
+	private static Upset winByNeed(Layout rival, Trial winner, Trial loser) {
+		String need = winner.gainOver(loser);
+		OutageBound outage = loser.assessment().outage();
+		Message reason = Message.of("contest.need." + rival.design().id(), Message.of("requirement." + need));
+		if (need.equals("rto") && !outage.unbounded()) {
+			reason = Message.of("contest.outage." + rival.design().id(), outage.seconds());
+		}
+		return upset("design-meets-more-requirements", rival, new Cause.ByNeed(need, loser), reason);
+	}
+
+	/** The deciding need is the one that made the favourite grow. */
+	private static Upset winByMachines(Layout rival, Trial winner, Layout favourite, Trial loser) {
+		String need = (favourite.causes().get(Subject.MACHINES) instanceof Cause.ByNeed grown) ? grown.question()
+				: HostsAvailable.CHOICE.id();
+		Message reason = Message.of("contest.machines." + rival.design().id(), winner.machines(), loser.machines());
+		return upset("design-needs-fewer-machines", rival, new Cause.ByNeed(need, loser), reason);
+	}
+
+	private static Upset upset(String id, Layout winner, Cause.ByNeed cause, Message reason) {
+		Map<String, String> answer = Map.of(cause.question(), winner.advice().answers().option(cause.question()));
+		Finding finding = new Finding(id, Finding.Kind.LAYOUT, new Effect.Prevail(winner.design()), answer,
+				reason.english(), List.of(), new Words(reason, Message.NONE, reason));
+		return new Upset(winner.because(Subject.DESIGN, cause), finding);
+	}
+
+}

@@ -1,0 +1,33 @@
+package dev.pghaadvisor.advice.planner;
+
+import java.util.Optional;
+
+import dev.pghaadvisor.advice.intent.DesignWish;
+import dev.pghaadvisor.advice.layout.Layout;
+
+/**
+ * The result of searching both designs.
+ *
+ * @param favourite the best cluster of the design that the rules favour
+ * @param upset the other design's better cluster, if it has one
+ */
+record Recommended(Layout favourite, Optional<DesignContest.Upset> upset) {
+
+	Layout layout() {
+		return this.upset.map(DesignContest.Upset::winner).orElse(this.favourite);
+	}
+
+	/** A user who chooses the contest's winner gets the cluster that won. */
+	boolean grants(DesignWish wish) {
+		return this.upset.isPresent() && !wish.kept() && wish.design() == layout().design();
+	}
+
+	/** A report says why we recommend a design, even if its cluster has the other one. */
+	Layout addReasonTo(Layout layout) {
+		if (this.upset.isEmpty() || layout.shape().single()) {
+			return layout;
+		}
+		return layout.with(layout.advice().with(this.upset.get().reason()));
+	}
+
+}

@@ -1,0 +1,221 @@
+package dev.pghaadvisor.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.Evaluation;
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.advice.RoundTripTests;
+import dev.pghaadvisor.advice.SeededAnswers;
+import dev.pghaadvisor.advice.layout.Subject;
+import dev.pghaadvisor.bundle.AnswersFile;
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.request.Advised;
+import dev.pghaadvisor.web.PagesTest;
+import dev.pghaadvisor.web.input.Draft;
+import dev.pghaadvisor.web.input.Drafts;
+import dev.pghaadvisor.web.input.TypedInventory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.http.MediaType;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.util.MultiValueMap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** Version 2 of the API and of the command line means what the wizard means. */
+@PagesTest
+class VersionTwoTests {
+
+	private static final JsonMapper JSON = JsonMapper.shared();
+
+	@Autowired
+	private MockMvcTester mvc;
+
+	@Autowired
+	private Drafts drafts;
+
+	@Autowired
+	private Advisor advisor;
+
+	@TempDir
+	private Path folder;
+
+	@Test
+	void seededAnswersGiveOneClusterWithAndWithoutTheRecommendedHosts() throws IOException {
+		Random random = SeededAnswers.random(20270111);
+		List<String> wrong = new ArrayList<>();
+		int left = Integer.getInteger("properties.cases", 25);
+		while (left > 0) {
+			Map<String, String> answers = SeededAnswers.next(random);
+			answers.remove("derive");
+			Draft wizard = this.drafts.ofLink(MultiValueMap.fromSingleValue(clicked(answers)));
+			if (wizard.recommendation().hasBundle()) {
+				left--;
+				compare(answers, wizard, wrong);
+			}
+		}
+		assertThat(wrong).isEmpty();
+	}
+
+	private void compare(Map<String, String> answers, Draft wizard, List<String> wrong) throws IOException {
+		Recommendation advised = wizard.recommendation();
+		Map<String, Object> hosts = RoundTripTests.entered(advised.plan(), false);
+		hosts.remove("design");
+		Map<String, String> form = wizard.fields();
+		form.putAll(TypedInventory.fields(hosts));
+		Recommendation typed = this.drafts.ofForm(MultiValueMap.fromSingleValue(form)).recommendation();
+		Set<String> outlines = new TreeSet<>(List.of(outline(advised), outline(typed)));
+		Set<Synchronous> modes = new HashSet<>(List.of(advised.plan().synchronous(), typed.plan().synchronous()));
+		for (Map<String, Object> inventory : List.of(Map.<String, Object>of(), hosts)) {
+			Map<String, Object> request = Map.of("version", 2, "answers", answers, "inventory", inventory);
+			Recommendation printed = file(request).advise(this.advisor).recommendation();
+			JsonNode sent = post("advice", request);
+			outlines.addAll(List.of(outline(printed), outline(sent)));
+			modes.add(printed.plan().synchronous());
+			String sameHosts = "To meet it, use the %s design on %d hosts, with PostgreSQL on %d.".formatted(
+					advised.advice().design().other().id(), advised.plan().hosts().size(),
+					advised.plan().shape().nodes().databases());
+			if (sent.path("requirements").valueStream().anyMatch((one) -> one.path("fix").isEmpty() && one.path("change").asString().startsWith(sameHosts))) {
+				wrong.add(answers + " " + sameHosts);
+			}
+		}
+		if (outlines.size() > 1 || modes.size() > 1 || typed.plan().inventory().isExample()) {
+			wrong.add(answers + " " + outlines + " " + modes);
+		}
+	}
+
+	/** The form sends every question, and lists those without a click. */
+	private Map<String, String> clicked(Map<String, String> answers) {
+		Map<String, String> form = new HashMap<>(Map.of("derive", "all"));
+		Answers fresh = Answers.of(this.advisor.questionnaire(), form);
+		this.advisor.questionnaire()
+			.questions()
+			.forEach((question) -> form.put(question.id(),
+					fresh.derives(question.id()) ? "derived" : question.defaultOption()));
+		form.put("preselected",
+				fresh.options()
+					.keySet()
+					.stream()
+					.filter((id) -> !answers.containsKey(id))
+					.collect(Collectors.joining(" ")));
+		form.putAll(answers);
+		return form;
+	}
+
+	private static String outline(Recommendation advice) {
+		return advice.plan().shape().size() + " " + advice.plan().shape().entry().id()
+				+ advice.requirements().stream().map((one) -> one.question() + " " + one.status().id()).toList();
+	}
+
+	private static String outline(JsonNode advice) {
+		return advice.path("footprint").asString() + " " + advice.path("entry").asString()
+				+ advice.path("requirements")
+					.valueStream()
+					.map((one) -> one.path("question").asString() + " " + one.path("status").asString())
+					.toList();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "criticality=business, simple-3 async, full-3 strict",
+			"derive=all&network=aws&rto=45s, simple-3 strict, full-3 strict",
+			"derive=all&rpo=minutes, full-3 strict, full-3 async" })
+	void hostsKeepTheirClusterWithoutAVersionAndOnceItRuns(String query, String kept, String today) throws IOException {
+		Map<String, Object> request = new HashMap<>(
+				Map.of("answers", Recommendations.answers(query), "inventory", Recommendations.hosts("", "", "")));
+		Advised built = file(request).advise(this.advisor);
+		assertThat(cluster(built)).isEqualTo(kept);
+		request.put("version", 2);
+		assertThat(cluster(file(request).advise(this.advisor))).isEqualTo(today);
+		ClusterPlan running = built.recommendation().plan();
+		assertThat(AnswersFile.yaml(file(request).advise(this.advisor, running).recommendation().plan()))
+			.isEqualTo(AnswersFile.yaml(running));
+	}
+
+	private static String cluster(Advised advised) {
+		Evaluation evaluation = advised.recommendation().evaluation();
+		return evaluation.decision(Subject.MACHINES).choice() + " " + evaluation.decision(Subject.REPLICATION).choice();
+	}
+
+	@Test
+	void aChosenDesignKeepsItsModeWhenTheFormAddsHosts() {
+		Map<String, String> form = this.drafts
+			.ofLink(MultiValueMap.fromSingleValue(Recommendations.answers("derive=all&rpo=minutes&design=simple")))
+			.fields();
+		form.putAll(TypedInventory.fields(Recommendations.hosts("", "", "")));
+		assertThat(this.drafts.ofForm(MultiValueMap.fromSingleValue(form)).recommendation().plan().synchronous().on())
+			.isFalse();
+	}
+
+	@Test
+	void anUnknownVersionIsRefusedEverywhere() throws IOException {
+		Map<String, Object> request = Map.of("version", 3, "answers", Map.of());
+		assertThat(post("advice", request).at("/errors/0/field").asString()).isEqualTo("version");
+		assertThat(post("advice", Map.of("version", List.of(2))).path("status").asInt()).isEqualTo(400);
+		assertThat(post("advice?version=3", Map.of()).path("status").asInt()).isEqualTo(400);
+		assertThat(this.mvc.get().uri("/advice/bundle.zip?version=3")).hasStatus(400);
+		assertThat(this.mvc.get().uri("/advice?version=3")).bodyText().contains("Enter 2");
+		assertThatThrownBy(() -> file(request).advise(this.advisor)).hasMessageContaining("Enter 2");
+	}
+
+	@Test
+	void withoutAVersionADefaultThatWasGivenUpIsMissed() throws IOException {
+		Map<String, Object> request = Map.of("answers", Map.of("hosts", "one"));
+		assertThat(outline(post("advice?version=2", request))).contains("rto consequence").doesNotContain("missed");
+		assertThat(post("advice", request).toString()).contains("\"status\":\"missed\",\"consequence\":true")
+			.doesNotContain(":\"consequence\"");
+		String report = "/api/v1/reports/" + post("reports", request).path("token").asString();
+		assertThat(this.mvc.get().uri(report)).bodyText()
+			.contains("\"status\":\"missed\"")
+			.doesNotContain(":\"consequence\"");
+		assertThat(this.mvc.get().uri(report + "?version=2")).bodyText().contains("\"status\":\"consequence\"");
+	}
+
+	@Test
+	void anUnmetTargetCountsWhetherItWasStatedOrAssumed() {
+		assertThat(this.mvc.get().uri("/advice?version=2&availability=99.9&team=none")).bodyText()
+			.contains("Meets 5 of 6 requirements")
+			.doesNotContain("Both designs meet", "gives up");
+		assertThat(this.mvc.get().uri("/advice?version=2&team=none")).bodyText()
+			.contains("Meets 5 of 6 requirements, and gives up 1 that we assumed")
+			.doesNotContain("Both designs meet");
+		assertThat(this.mvc.get().uri("/advice?derive=all&availability=99.9&sites=one&preselected=sites"))
+			.hasRedirectedUrl("/advice?availability=99.9&derive=all");
+	}
+
+	private Input file(Map<String, Object> request) throws IOException {
+		return new Input(Files.writeString(this.folder.resolve("answers.yaml"), JSON.writeValueAsString(request)));
+	}
+
+	private JsonNode post(String route, Map<String, Object> request) {
+		return JSON.readTree(this.mvc.post()
+			.uri("/api/v1/" + route)
+			.contentType(MediaType.APPLICATION_JSON)
+			.content(JSON.writeValueAsString(request))
+			.exchange()
+			.getResponse()
+			.getContentAsByteArray());
+	}
+
+}

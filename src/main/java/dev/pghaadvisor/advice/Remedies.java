@@ -26,7 +26,9 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;
+import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Message;
 
@@ -84,6 +86,12 @@ final class Remedies {
 		for (Predicate<Trial> good : List
 			.of(meets.and((trial) -> this.tradeOffs.current().missed().containsAll(trial.missed())), meets)) {
 
+			Optional<Trial> winner = lostAgainstOtherDesign() ? trial(Map.of(), Map.of()).filter(good)
+					: Optional.empty();
+			if (winner.isPresent()) {
+				// The recommended design comes before any other answer.
+				return Optional.of(remedy(question, Map.of(), winner.get(), own, false));
+			}
 			for (Map<String, String> layout : layouts) {
 				Optional<Map<String, String>> change = smallest(levers(question), layout, good);
 				if (change.isPresent()) {
@@ -121,6 +129,11 @@ final class Remedies {
 			changes.add(FASTER_MODE);
 		}
 		return changes;
+	}
+
+	private boolean lostAgainstOtherDesign() {
+		Advice advice = this.plan.advice();
+		return advice.has(Effect.Prevail.class) && advice.design() != advice.ruled();
 	}
 
 	private static Map<String, String> pulled(Map<String, List<String>> levers) {

@@ -21,12 +21,13 @@ class QuorumCommitTests {
 
 	@ParameterizedTest
 	@CsvSource({ "derive=all, true, 1024", "derive=all&write-load=low, true, 1024",
-			"derive=all&rto=minutes, true, 1024", "derive=all&rpo=minutes&workload=large, true, 1024",
+			"derive=all&rto=minutes, true, 1024",
+			"derive=all&replication=strict&rpo=minutes&workload=large, true, 1024",
 			"derive=all&rpo=zero&rto=hour, true, 1024",
 			"replication=strict&rpo=zero&without-standby=continue, true, 1024", "replication=quorum, false, 1",
 			"replication=quorum&write-load=heavy&rpo=minutes, false, 1",
 			"replication=quorum&without-standby=stop, false, 1",
-			"derive=all&without-standby=continue&rpo=minutes, false, 1" })
+			"derive=all&without-standby=continue&rpo=minutes&replication=quorum, false, 1" })
 	void neitherLagNorACrashHoldsUpAFailover(String query, boolean strict, long gibibytes) {
 		ClusterPlan plan = plan(query, Map.of());
 		assertThat(plan.synchronous().quorum()).isTrue();

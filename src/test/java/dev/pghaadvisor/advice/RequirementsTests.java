@@ -44,7 +44,7 @@ class RequirementsTests {
 			network=routed&hosts=three | hosts | met | ''
 			network=routed&hosts=three&drivers=single-host | drivers | not-covered | hosts=five
 			platform=rhel-9&existing-data=same | existing-data | not-covered | ''
-			platform=rhel-9&sites=two | sites | missed | ''
+			platform=rhel-9&sites=two | sites | missed | platform=debian-13
 			routing=pooling&pooler=none | routing | not-covered | pooler=session
 			""")
 	void aVerdictComesWithTheSmallestChange(String query, String question, String status, String change) {
@@ -180,10 +180,10 @@ class RequirementsTests {
 	}
 
 	@Test
-	void theFullDesignIsOfferedBeforeMoreHosts() {
-		Recommendation advice = wizard("network=aws&rto=45s", Map.of());
+	void theFullDesignIsOfferedToAUserWhoChoseTheSimpleOne() {
+		Recommendation advice = wizard("network=aws&rto=45s", Map.of("design", "simple"));
 		assertThat(advice.explanation().remedy(verdict(advice, "rto")).orElseThrow().inYaml())
-			.contains("take the full design");
+			.contains("use the full design on 3 hosts");
 	}
 
 	@Test

@@ -23,8 +23,10 @@ class AdvicePageTests {
 	private MockMvcTester mvc;
 
 	@Test
-	void omitsDefaultsFromTheUrl() {
-		MvcTestResult result = this.mvc.get().uri("/advice?criticality=lab&workload=medium").exchange();
+	void omitsUntouchedDefaultsFromTheUrl() {
+		MvcTestResult result = this.mvc.get()
+			.uri("/advice?criticality=lab&workload=medium&preselected=workload")
+			.exchange();
 		assertThat(result).hasStatus3xxRedirection();
 		assertThat(result).redirectedUrl().isEqualTo("/advice?criticality=lab");
 		assertThat(this.mvc.get().uri("/advice?criticality=lab")).hasStatusOk();
@@ -44,7 +46,10 @@ class AdvicePageTests {
 		String address = "/advice?availability=99.99&read-scaling=now&rpo=zero&rto=45s";
 		assertThat(this.mvc.get().uri(address)).bodyText().contains("can list several hosts</button></span>");
 		assertThat(this.mvc.get().uri(address + "&drivers=single-host")).bodyText()
-			.contains("run a load balancer</button> <small>(misses a requirement)</small>");
+			.as("behind a load balancer, these answers still get HAProxy")
+			.doesNotContain("run a load balancer</button>");
+		assertThat(this.mvc.get().uri("/advice?criticality=internal&rto=60s")).bodyText()
+			.contains("you read from replicas</button> <small>(misses a requirement)</small>");
 	}
 
 	@Test

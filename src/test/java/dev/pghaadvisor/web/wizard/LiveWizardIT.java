@@ -45,6 +45,17 @@ class LiveWizardIT extends BrowserTest {
 	}
 
 	@Test
+	void aClickOnThePreselectedAnswerStatesIt() {
+		Page page = open(desktop());
+		page.navigate("/advisor");
+		answer(page, "team-none");
+		assertThat(page.locator("#result")).containsText("gives up 1 that we assumed");
+		answer(page, "availability-99\\.9");
+		assertThat(page.locator("#result")).containsText("Missed: Availability");
+		assertThat(page.url()).endsWith("/advisor?availability=99.9&team=none&derive=all");
+	}
+
+	@Test
 	void aTypedSizeSelectsItsRangeAndARangeClearsTheSize() {
 		Page page = open(desktop());
 		page.navigate("/advisor");

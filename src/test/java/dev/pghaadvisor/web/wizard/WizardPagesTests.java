@@ -49,7 +49,8 @@ class WizardPagesTests {
 	void linksPreserveInvalidAssumptions() {
 		assertThat(this.mvc.get().uri(URI.create("/advice?assume-crash=%7Bfoo%7D"))).bodyText()
 			.contains("href=\"/advisor?assume-crash=%7Bfoo%7D\"");
-		assertThat(this.mvc.get().uri(URI.create("/advisor?criticality=business&assume-crash=%7B1%2B1%7D")))
+		assertThat(this.mvc.get()
+			.uri(URI.create("/advisor?criticality=business&preselected=criticality&assume-crash=%7B1%2B1%7D")))
 			.redirectedUrl()
 			.isEqualTo("/advisor?assume-crash=%7B1%2B1%7D");
 	}
@@ -119,7 +120,7 @@ class WizardPagesTests {
 	@Test
 	void htmxRequestsReturnOnlyTheChangedFragments() {
 		MvcTestResult result = this.mvc.get()
-			.uri("/advisor?step=read-scaling&criticality=internal&failover-errors=tolerated&read-scaling=now&routing=none")
+			.uri("/advisor?step=read-scaling&criticality=internal&failover-errors=tolerated&read-scaling=now&routing=none&preselected=routing")
 			.header("HX-Request", "true")
 			.header("HX-Current-URL",
 					"https://advisor.example.org/advisor?step=read-scaling&criticality=internal&failover-errors=tolerated")

@@ -16,7 +16,6 @@ import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.request.Printable;
-import dev.pghaadvisor.text.Messages;
 import dev.pghaadvisor.web.server.FilesParameter;
 import dev.pghaadvisor.yaml.FileText;
 import dev.pghaadvisor.yaml.YamlReader;

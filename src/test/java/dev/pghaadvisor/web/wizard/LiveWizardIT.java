@@ -194,7 +194,7 @@ class LiveWizardIT extends BrowserTest {
 		held.get(0).resume();
 		page.waitForTimeout(300);
 		assertThat(changed(page)).containsText("simple design, without HAProxy");
-		assertThat(page.url()).doesNotContain("routing", "read-scaling=");
+		assertThat(page.url()).contains("routing=none", "read-scaling=none");
 	}
 
 	@ParameterizedTest

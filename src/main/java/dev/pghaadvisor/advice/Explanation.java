@@ -159,11 +159,12 @@ public final class Explanation {
 		if (this.book.design(answers, change) != design) {
 			return false;
 		}
-		// The simple design can still lose for being slower, which takes a search to find out.
-if (design == Design.FULL || this.tradeOffs == null || !this.tradeOffs.current().mightDependOnDesign()) {
-return true;
-}
-return this.tradeOffs.trials()
+		// The simple design can still lose for being slower, which takes a search to find
+		// out.
+		if (design == Design.FULL || this.tradeOffs == null || !this.tradeOffs.current().mightDependOnDesign()) {
+			return true;
+		}
+		return this.tradeOffs.trials()
 			.of(change, Map.of())
 			.filter((trial) -> trial.nodes().design() == design)
 			.isPresent();

@@ -32,9 +32,9 @@ public final class Values<T> {
 	private final Function<String, String> hint;
 
 	/** A search reads the few words of the rule files many times. */
-private final Map<String, Optional<T>> known = new ConcurrentHashMap<>();
+	private final Map<String, Optional<T>> known = new ConcurrentHashMap<>();
 
-private Values(Function<String, Optional<T>> reader, Function<String, String> hint) {
+	private Values(Function<String, Optional<T>> reader, Function<String, String> hint) {
 		this.reader = reader;
 		this.hint = hint;
 	}

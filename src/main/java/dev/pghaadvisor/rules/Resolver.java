@@ -79,20 +79,21 @@ final class Resolver {
 	 * value.
 	 */
 	Settings resolve(Answers answers, Design design, Failover failover) {
-		return resolve(answers, this.rules.stream().filter((rule) -> rule.fires(answers.options(), design, failover)).toList());
-}
+		return resolve(answers,
+				this.rules.stream().filter((rule) -> rule.fires(answers.options(), design, failover)).toList());
+	}
 
-/** Resolves every setting from the rules that are known to fire. */
-Settings resolve(Answers answers, List<Rule> fired) {
-Map<String, List<Rule>> firing = new HashMap<>();
-for (Rule rule : fired) {
-for (Effect effect : rule.effects()) {
-if (effect instanceof Effect.SetValue set) {
-firing.computeIfAbsent(set.setting(), (key) -> new ArrayList<>()).add(rule);
-}
-}
-}
-Map<String, String> values = new HashMap<>();
+	/** Resolves every setting from the rules that are known to fire. */
+	Settings resolve(Answers answers, List<Rule> fired) {
+		Map<String, List<Rule>> firing = new HashMap<>();
+		for (Rule rule : fired) {
+			for (Effect effect : rule.effects()) {
+				if (effect instanceof Effect.SetValue set) {
+					firing.computeIfAbsent(set.setting(), (key) -> new ArrayList<>()).add(rule);
+				}
+			}
+		}
+		Map<String, String> values = new HashMap<>();
 		Map<String, Finding> reasons = new HashMap<>();
 		for (Declaration declaration : this.declarations) {
 			String key = declaration.key();

@@ -161,11 +161,11 @@ public final class RuleBook {
 	private Advice advice(Answers answers, @Nullable Design design, Failover failover) {
 		List<Finding> findings = new ArrayList<>();
 		List<NearMiss> nearMisses = new ArrayList<>();
-List<Rule> fired = new ArrayList<>();
+		List<Rule> fired = new ArrayList<>();
 		for (Rule rule : this.rules) {
 			if (rule.fires(answers.options(), design, failover)) {
 				fired.add(rule);
-findings.addAll(rule.findings(answers));
+				findings.addAll(rule.findings(answers));
 			}
 		}
 		for (Rule rule : (failover == Failover.AUTOMATIC) ? this.judge.rules() : List.<Rule>of()) {
@@ -187,8 +187,7 @@ findings.addAll(rule.findings(answers));
 			findings.removeIf(
 					(finding) -> finding.effect() instanceof Effect.Favour favour && favour.design() == Design.FULL);
 		}
-		Settings settings = (design != null) ? resolver().resolve(answers, fired)
-				: new Settings(Map.of(), Map.of());
+		Settings settings = (design != null) ? resolver().resolve(answers, fired) : new Settings(Map.of(), Map.of());
 		return new Advice(answers, design, List.copyOf(findings), List.copyOf(nearMisses), with("warn", findings),
 				with("block", findings), settings, this.version);
 	}
@@ -228,12 +227,12 @@ findings.addAll(rule.findings(answers));
 	}
 
 	/** The favoured design, or null if the answers rule out both. */
-public @Nullable Design design(Answers answers) {
-return design(answers, Map.of());
-}
+	public @Nullable Design design(Answers answers) {
+		return design(answers, Map.of());
+	}
 
-/**
- * The favoured design after a change of the answers, or null if they then rule out
+	/**
+	 * The favoured design after a change of the answers, or null if they then rule out
 	 * both.
 	 */
 	public @Nullable Design design(Answers answers, Map<String, String> change) {

@@ -196,15 +196,20 @@ class RankingTests {
 	}
 
 	@Test
-@Exhaustive
-void aChangeThatPromisesTheSimpleDesignGivesIt() {
-Stream.concat(Stream.of("rto=45s", "network=aws&rto=45s", "read-scaling=planned", "replication=sync").map((query) -> ADVISOR.consult(Recommendations.answers("version=2&" + query), Map.of())), seeded()).filter((advised) -> advised.advice().design() == Design.FULL).forEach((advised) -> advised.explanation().counterfactuals().stream().limit(8).forEach((promise) -> {
-Map<String, String> changed = advised.advice().answers().with(promise.change()).given();
-assertThat(ADVISOR.evaluate(changed, Map.of()).advice().design()).as(changed.toString()).isEqualTo(Design.SIMPLE);
-}));
-}
+	@Exhaustive
+	void aChangeThatPromisesTheSimpleDesignGivesIt() {
+		Stream
+			.concat(Stream.of("rto=45s", "network=aws&rto=45s", "read-scaling=planned", "replication=sync")
+				.map((query) -> ADVISOR.consult(Recommendations.answers("version=2&" + query), Map.of())), seeded())
+			.filter((advised) -> advised.advice().design() == Design.FULL)
+			.forEach((advised) -> advised.explanation().counterfactuals().stream().limit(8).forEach((promise) -> {
+				Map<String, String> changed = advised.advice().answers().with(promise.change()).given();
+				assertThat(ADVISOR.evaluate(changed, Map.of()).advice().design()).as(changed.toString())
+					.isEqualTo(Design.SIMPLE);
+			}));
+	}
 
-/** Changes one thing that a user can buy or set, without lowering a need. */
+	/** Changes one thing that a user can buy or set, without lowering a need. */
 	private static Stream<Evaluation> withOtherMeans(Recommendation advised, Requirement need) {
 		return Stream
 			.of("platform=debian-13", "packages=pgdg", "storage=nvme", "hosts=eight-or-more", "layers=separate",

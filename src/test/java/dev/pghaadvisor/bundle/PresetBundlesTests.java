@@ -52,7 +52,7 @@ class PresetBundlesTests {
 		Map<String, Object> read = yaml(bundle.file("answers.yaml").text());
 		@SuppressWarnings("unchecked")
 		Map<String, String> answers = (Map<String, String>) read.get("answers");
-		assertThat(Answers.of(this.book.questionnaire(), answers).given()).isEqualTo(advice.answers().given());
+		assertThat(Answers.of(this.book.questionnaire(), answers).settled()).isEqualTo(advice.answers().settled());
 		@SuppressWarnings("unchecked")
 		Map<String, Object> inventory = (Map<String, Object>) read.get("inventory");
 		assertThat(Inventory.parse(shape, inventory)).isEqualTo(Inventory.example(shape));

@@ -97,7 +97,9 @@ class VersionTwoTests {
 			String sameHosts = "To meet it, use the %s design on %d hosts, with PostgreSQL on %d.".formatted(
 					advised.advice().design().other().id(), advised.plan().hosts().size(),
 					advised.plan().shape().nodes().databases());
-			if (sent.path("requirements").valueStream().anyMatch((one) -> one.path("fix").isEmpty() && one.path("change").asString().startsWith(sameHosts))) {
+			if (sent.path("requirements")
+				.valueStream()
+				.anyMatch((one) -> one.path("fix").isEmpty() && one.path("change").asString().startsWith(sameHosts))) {
 				wrong.add(answers + " " + sameHosts);
 			}
 		}

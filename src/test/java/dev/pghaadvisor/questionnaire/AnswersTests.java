@@ -62,7 +62,7 @@ class AnswersTests {
 		Answers answers = Answers.of(QUESTIONNAIRE, Map.of("second", "b", "first", "a"));
 		assertThat(answers.given()).containsExactly(Map.entry("first", "a"), Map.entry("second", "b"));
 		assertThat(Answers.of(QUESTIONNAIRE, answers.given()).all()).isEqualTo(answers.all());
-		assertThat(answers.with(Map.of("first", "b")).given()).containsOnlyKeys("second");
+		assertThat(answers.with(Map.of("first", "b")).given()).containsOnlyKeys("first", "second");
 	}
 
 	@Test

@@ -186,8 +186,8 @@ class HeadlineTests {
 		ReportView view = WRITER.view(ADVISOR.consult(Map.of("criticality", "revenue", "hosts", "three"), Map.of()));
 		assertThat(view.comparison()).extracting(ReportView.Contrast::about)
 			.containsExactly("Write outage if the leader's host fails", "A query that waits for a dead leader",
-					"Reading from replicas", "Another host dies", "Two hosts lose each other", "Planned switchover", "Every query",
-					"Logs and pg_hba.conf", "To operate");
+					"Reading from replicas", "Another host dies", "Two hosts lose each other", "Planned switchover",
+					"Every query", "Logs and pg_hba.conf", "To operate");
 		assertThat(view.comparison()).allSatisfy((row) -> assertThat(row.cells()).hasSize(2));
 		assertThat(view.sides()).allSatisfy((side) -> assertThat(side.doesNotSurvive())
 			.anyMatch((failure) -> failure.equals("Two database hosts failing together")));

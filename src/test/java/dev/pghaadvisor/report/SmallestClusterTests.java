@@ -65,7 +65,8 @@ class SmallestClusterTests {
 		assertThat(view.decision().unmet()).extracting(Decision.Verdict::question, Decision.Verdict::status)
 			.containsExactly(tuple(question, "consequence"));
 		int all = view.decision().requirements().size();
-assertThat(view.decision().score()).isEqualTo("Meets %d of %d requirements, and gives up 1 that we assumed", all - 1, all);
+		assertThat(view.decision().score()).isEqualTo("Meets %d of %d requirements, and gives up 1 that we assumed",
+				all - 1, all);
 		assertThat(view.toString()).doesNotContain("Your limit is", "Your target is", "managed PostgreSQL",
 				"Use Debian", "no installer");
 		assertThat(view.tiles()).noneMatch(ReportView.Tile::missed);
@@ -87,7 +88,8 @@ assertThat(view.decision().score()).isEqualTo("Meets %d of %d requirements, and 
 		assertThat(plan.synchronous().strict()).isTrue();
 		assertThat(plan.shape().nodes().databases()).isEqualTo(3);
 		assertThat(view(query, Map.of()).decision().requirements().toString()).contains("your limit is 5");
-		assertThat(view(query, Map.of("design", "simple")).decision().unmet().get(0).line()).contains("Outage, missed", "To meet it");
+		assertThat(view(query, Map.of("design", "simple")).decision().unmet().get(0).line()).contains("Outage, missed",
+				"To meet it");
 		assertThat(view("hosts=two&etcd=existing&sites=three", Map.of()).decision().unmet().toString())
 			.contains("if your etcd keeps");
 	}

@@ -86,6 +86,12 @@ class StoredSchemasTests {
 	}
 
 	@Test
+	void schemaSeventeenShowsItsOffersAndCountsADefaultThatWasGivenUp() {
+		assertThat(new String(this.writer.html(stored("17").view()), StandardCharsets.UTF_8))
+			.contains("Asynchronous replication is faster", "gives up 1 that we assumed");
+	}
+
+	@Test
 	void aReportShowsTheReplayThatWasStoredWithIt() {
 		String json = fixture("schema-13.json").replaceFirst("\"recorded\": ?\"[\\d-]+\"",
 				"\"recorded\":\"2001-02-03\"");

@@ -31,12 +31,12 @@ import org.springframework.util.function.SingletonSupplier;
 public final class Trial {
 
 	/** Another design or entry point moves the longest outage by less than this. */
-private static final int DESIGN_SECONDS = 14;
+	private static final int DESIGN_SECONDS = 14;
 
-/** Another design moves the yearly downtime by less than this share. */
-private static final double DESIGN_SHARE = 0.1;
+	/** Another design moves the yearly downtime by less than this share. */
+	private static final double DESIGN_SHARE = 0.1;
 
-private final Assessment assessment;
+	private final Assessment assessment;
 
 	private final Supplier<Map<String, Requirement.Status>> statuses;
 
@@ -139,19 +139,23 @@ private final Assessment assessment;
 	}
 
 	public boolean isCloseToAvailabilityTarget() {
-Availability year = this.assessment.availability();
-double downtime = year.machineSeconds() + year.peopleSeconds();
-return Math.abs(downtime - year.budgetSeconds()) < DESIGN_SHARE * downtime;
-}
+		Availability year = this.assessment.availability();
+		double downtime = year.machineSeconds() + year.peopleSeconds();
+		return Math.abs(downtime - year.budgetSeconds()) < DESIGN_SHARE * downtime;
+	}
 
-/** Returns false if every requirement is too clearly met or missed for the design to matter. */
-public boolean mightDependOnDesign() {
-Answers answers = sketch().advice().answers();
-boolean closeToLimit = this.assessment.outage().seconds() + DESIGN_SECONDS > Shortfalls.allowedOutage(answers) && Requirements.isWithinReach("rto", this.assessment);
-return closeToLimit || !answers.is("read-scaling", "none");
-}
+	/**
+	 * Returns false if every requirement is too clearly met or missed for the design to
+	 * matter.
+	 */
+	public boolean mightDependOnDesign() {
+		Answers answers = sketch().advice().answers();
+		boolean closeToLimit = this.assessment.outage().seconds() + DESIGN_SECONDS > Shortfalls.allowedOutage(answers)
+				&& Requirements.isWithinReach("rto", this.assessment);
+		return closeToLimit || !answers.is("read-scaling", "none");
+	}
 
-/** Returns whether the full plan keeps every invariant. */
+	/** Returns whether the full plan keeps every invariant. */
 	public boolean isSound() {
 		return this.sound.get();
 	}

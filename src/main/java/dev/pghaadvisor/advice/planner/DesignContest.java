@@ -28,8 +28,6 @@ record DesignContest(Intent intent, Layouts favoured, Search search) {
 
 	private static final int SMALLEST_CLUSTER = 3;
 
-	
-
 	/**
 	 * The other design's win.
 	 *
@@ -61,8 +59,10 @@ record DesignContest(Intent intent, Layouts favoured, Search search) {
 
 	/** Most requests end here, which saves them a second search. */
 	private static boolean isUnbeatable(Trial favourite) {
-return favourite.nodes().hosts() <= SMALLEST_CLUSTER && !favourite.mightImprove() && favourite.meets("read-scaling") && favourite.meets("routing") && (favourite.meets("availability") || !favourite.isCloseToAvailabilityTarget());
-}
+		return favourite.nodes().hosts() <= SMALLEST_CLUSTER && !favourite.mightImprove()
+				&& favourite.meets("read-scaling") && favourite.meets("routing")
+				&& (favourite.meets("availability") || !favourite.isCloseToAvailabilityTarget());
+	}
 
 	private static boolean isNoWorse(Trial challenger, Trial favourite) {
 		return !challenger.nodes().single() && challenger.meetsAsMuchAs(favourite)

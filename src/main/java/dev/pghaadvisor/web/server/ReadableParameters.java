@@ -55,12 +55,17 @@ class ReadableParameters extends OncePerRequestFilter {
 		chain.doFilter(readable, response);
 	}
 
-	/** The API's body is an answers.yaml, which needn't say its version or which zip to send. */
-private static boolean hasOnlyApiOptions(HttpServletRequest request) {
-String route = request.getRequestURI();
-String option = route.equals("/api/v1/bundle.zip") ? "version=[\\w.]*|" + FilesParameter.NAME + "=\\w*" : "version=[\\w.]*";
-return route.startsWith("/api/v1/") && Stream.of(request.getQueryString().split("&", -1)).allMatch((pair) -> pair.matches(option));
-}
+	/**
+	 * The API's body is an answers.yaml, which needn't say its version or which zip to
+	 * send.
+	 */
+	private static boolean hasOnlyApiOptions(HttpServletRequest request) {
+		String route = request.getRequestURI();
+		String option = route.equals("/api/v1/bundle.zip") ? "version=[\\w.]*|" + FilesParameter.NAME + "=\\w*"
+				: "version=[\\w.]*";
+		return route.startsWith("/api/v1/")
+				&& Stream.of(request.getQueryString().split("&", -1)).allMatch((pair) -> pair.matches(option));
+	}
 
 	/**
 	 * The container's limits are sized for a review. Other forms stay far below 64 KB,

@@ -7,22 +7,22 @@ name: "pg1"
 # file.
 bootstrap:
   dcs:
-    # From your answers: rto = 30s, storage = ssd, sites = one, network = same-l2. Patroni replaces a dead leader
+    # From answers.yaml: rto = 30s, storage = ssd, sites = one, network = same-l2. Patroni replaces a dead leader
     # after 20 s, the shortest ttl it allows. At a single site with local storage, a stall rarely lasts as long as the
     # 5 s retry timeout.
     ttl: 20
-    # From your answers: rto = 30s, storage = ssd, sites = one, network = same-l2. Patroni replaces a dead leader
+    # From answers.yaml: rto = 30s, storage = ssd, sites = one, network = same-l2. Patroni replaces a dead leader
     # after 20 s, the shortest ttl it allows. At a single site with local storage, a stall rarely lasts as long as the
     # 5 s retry timeout.
     loop_wait: 5
-    # From your answers: rto = 30s, storage = ssd, sites = one, network = same-l2. Patroni replaces a dead leader
+    # From answers.yaml: rto = 30s, storage = ssd, sites = one, network = same-l2. Patroni replaces a dead leader
     # after 20 s, the shortest ttl it allows. At a single site with local storage, a stall rarely lasts as long as the
     # 5 s retry timeout.
     retry_timeout: 5
-    # From your answers: rpo = zero, rto = 30s. A synchronous replica has every commit that it confirmed, so Patroni
+    # From answers.yaml: rpo = zero, rto = 30s. A synchronous replica has every commit that it confirmed, so Patroni
     # fails over immediately instead of restarting a crashed leader in place.
     primary_start_timeout: 0
-    # From your answers: rpo = zero, without-standby = continue, replication = by-need. In synchronous mode, Patroni
+    # From answers.yaml: rpo = zero, without-standby = continue, replication = by-need. In synchronous mode, Patroni
     # only promotes a synchronous replica. Patroni still applies this lag limit, and the lag includes WAL from
     # uncommitted work, such as a bulk load. A 1 GiB limit keeps that WAL from disqualifying the only failover
     # candidate.
@@ -30,10 +30,10 @@ bootstrap:
     # If etcd is unreachable, the leader keeps its role as long as every other member acknowledges
     # it.
     failsafe_mode: true
-    # From your answers: rpo = zero, host-failures = one. Each commit waits for one replica to confirm it. Patroni
+    # From answers.yaml: rpo = zero, host-failures = one. Each commit waits for one replica to confirm it. Patroni
     # only promotes a replica that has every committed transaction.
     synchronous_mode: true
-    # From your answers: rpo = zero, host-failures = one. Each commit waits for one replica to confirm it. Patroni
+    # From answers.yaml: rpo = zero, host-failures = one. Each commit waits for one replica to confirm it. Patroni
     # only promotes a replica that has every committed transaction.
     synchronous_node_count: 1
     # PostgreSQL only stops after every logical replication client has confirmed all changes. After 20 s, Patroni
@@ -77,7 +77,7 @@ bootstrap:
         archive_mode: "on"
         # Discards WAL, because there is no backup repository. If you have set your own command, site.yml keeps it.
         archive_command: "/bin/true"
-        # From your answers: rto = 30s. Before a replica takes over, it replays the WAL it has received, and queries
+        # From answers.yaml: rto = 30s. Before a replica takes over, it replays the WAL it has received, and queries
         # can delay that replay. A 30 s failover target leaves hardly any time for that delay.
         max_standby_streaming_delay: "5s"
         # Before a replica takes over, it replays the WAL it has received. This setting limits how long queries can

@@ -107,6 +107,11 @@ final class Remedies {
 				return Optional.of(remedy(question, change, trial.get(), own, false));
 			}
 		}
+		if (question.equals("sites") && this.answers.is("sites", "two", "distant")
+				&& this.plan.shape().platform().enterpriseLinux()) {
+			// Few users can switch their system, so this is no offer.
+			return Optional.of(new Remedy(Message.of("unused-standby.platform.change"), Map.of(), List.of()));
+		}
 		return requirement.missed() ? Optional.of(lowered(question, kept, meets)) : Optional.empty();
 	}
 

@@ -44,7 +44,7 @@ class RequirementsTests {
 			network=routed&hosts=three | hosts | met | ''
 			network=routed&hosts=three&drivers=single-host | drivers | not-covered | hosts=five
 			platform=rhel-9&existing-data=same | existing-data | not-covered | ''
-			platform=rhel-9&sites=two | sites | missed | platform=debian-13
+			platform=rhel-9&sites=two | sites | missed | ''
 			routing=pooling&pooler=none | routing | not-covered | pooler=session
 			""")
 	void aVerdictComesWithTheSmallestChange(String query, String question, String status, String change) {

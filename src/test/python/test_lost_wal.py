@@ -74,3 +74,14 @@ class LostWalTests(RepositoryTest):
         backup.check()
         self.assertEqual([call.args[-1][-2:] for call in push.call_args_list], ["05", "06"])
         self.assertFalse(self.record.exists())
+
+    def test_the_leader_sends_only_the_history_files_that_the_repository_lacks(self):
+        self.fork = 5
+        (self.data / "pg_wal").mkdir(parents=True)
+        for timeline in (2, 3):
+            (self.data / f"pg_wal/{timeline:08X}.history").touch()
+        chain = backup.Chain(backup.Repository(), 2)
+        chain.timeline = 5
+        send = self.replace(backup, "send")
+        backup.send_inherited(chain)
+        send.assert_called_once_with(self.data / "pg_wal/00000003.history")

@@ -19,6 +19,7 @@ import shutil
 import sys
 import time
 from collections.abc import Callable, Iterator
+from pathlib import Path
 
 from pg_ha import config, lost_wal, sites
 from pg_ha.repository import FOREIGN, SEGMENT, Chain, Repository, choose, last_timeline, pgbackrest, position, state
@@ -70,18 +71,28 @@ def gaps(repository: Repository) -> Iterator[tuple[int, int]]:
                 yield max(until, moment), later["timestamp"]["stop"]
 
 
+def send(file: Path) -> None:
+    pgbackrest("--no-archive-async", "--reset-archive-push-queue-max", "archive-push", str(file))
+
+
 def send_inherited(chain: Chain) -> None:
     """A replica marks WAL as archived when it receives it, so its promotion skips what a dead leader hadn't sent."""
+    folder = config.section("postgresql").path("data_dir") / "pg_wal"
+    # PostgreSQL's search for the latest timeline ends at the first missing history (timeline.c, findNewestTimeLine).
+    for timeline in range(last_timeline(chain.repository.backups[0]) + 1, chain.timeline):
+        history = folder / f"{timeline:08X}.history"
+        if history.exists() and history.name not in chain.repository.entries:
+            send(history)
     last, _, gap = chain.wal()
     if not gap:
         return
     archived = chain.archived(last + 1)
-    for file in sorted((config.section("postgresql").path("data_dir") / "pg_wal").glob("[0-9A-F]" * 24)):
+    for file in sorted(folder.glob("[0-9A-F]" * 24)):
         timeline, number = int(file.name[:8], 16), int(file.name[8:16] + file.name[22:], 16)
         # Only the files before a timeline's fork are complete.
         complete = timeline < chain.timeline and number < chain.ends.get(timeline, 0) // SEGMENT
         if complete and number > last and number not in archived:
-            pgbackrest("--no-archive-async", "--reset-archive-push-queue-max", "archive-push", str(file))
+            send(file)
 
 
 def reach(chain: Chain) -> tuple[int, bool]:

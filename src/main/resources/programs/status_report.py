@@ -259,7 +259,7 @@ class Status:
 
     def weak_defaults(self) -> Iterator[Row]:
         if self.weak_commits.startswith("ALTER"):
-            yield Row("Settings", "synchronous_commit doesn't wait for a database or role, unlike in the files", True)
+            yield Row("Settings", "synchronous_commit is off or local for a database or role", True)
             yield sql_remedy(self.leader, self.weak_commits)
             yield Row("", "Then have its applications reconnect, because open sessions keep the old value.")
         else:
@@ -308,6 +308,7 @@ class Status:
                 yield Row("What helps", "If the data is gone, see TROUBLESHOOTING.md.")
             else:
                 yield Row("What helps", "If the data is gone, run ansible-playbook reshape.yml -e really=yes")
+                yield Row("", "That adds the member to etcd again, and applies this folder's files.")
 
     def other_site(self) -> Iterator[Row]:
         if not self.topology["paired"]:

@@ -65,7 +65,7 @@ class SmallestClusterTests {
 		assertThat(view.decision().unmet()).extracting(Decision.Verdict::question, Decision.Verdict::status)
 			.containsExactly(tuple(question, "consequence"));
 		int all = view.decision().requirements().size();
-		assertThat(view.decision().score()).isEqualTo("Meets %d of %d requirements, and gives up 1 that we assumed",
+		assertThat(view.decision().score()).isEqualTo("Meets %d of %d requirements, and gives up 1 of our defaults",
 				all - 1, all);
 		assertThat(view.toString()).doesNotContain("Your limit is", "Your target is", "managed PostgreSQL",
 				"Use Debian", "no installer");

@@ -88,7 +88,7 @@ class StoredSchemasTests {
 	@Test
 	void schemaSeventeenShowsItsOffersAndCountsADefaultThatWasGivenUp() {
 		assertThat(new String(this.writer.html(stored("17").view()), StandardCharsets.UTF_8))
-			.contains("Asynchronous replication is faster", "gives up 1 that we assumed");
+			.contains("Asynchronous replication is faster", "gives up 1 of our defaults");
 	}
 
 	@Test

@@ -100,7 +100,7 @@ final class DecisionEffects {
 			return;
 		}
 		whyThisMode(decision.cause(), mode);
-		if (mode.strict()) {
+		if (mode.strict() && this.plan.shape().platform().installed()) {
 			say("rpo", "replication.helper");
 		}
 		if (!mode.on() && this.answers.is("rpo", "minutes") && !this.answers.isAsked("replication")) {

@@ -21,12 +21,16 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.text.Message;
 
+import org.springframework.web.util.HtmlUtils;
+
 /** Selects the parts of a report that a reader needs in the first minute. */
 public record Brief(Report view) {
 
 	private static final Pattern SENTENCES = Pattern.compile("(?<=[.?!]) ");
 
 	private static final Pattern KEEPALIVES = Pattern.compile("(?i)(?=TCP.keepalives)|(?<=keepalives)");
+
+	private static final Pattern RANGE = Pattern.compile("\\d–\\d");
 
 	/** The subnet reserved for documentation (RFC 5737). */
 	private static final String EXAMPLE_NETWORK = "192.0.2.";
@@ -140,6 +144,11 @@ public record Brief(Report view) {
 	 */
 	public List<String> aroundKeepalives(String sentence) {
 		return List.of(KEEPALIVES.split(sentence, 3));
+	}
+
+	/** Turns text into HTML in which "5–9 s" doesn't break after its dash. */
+	public String withWholeRanges(String text) {
+		return RANGE.matcher(HtmlUtils.htmlEscape(text, "UTF-8")).replaceAll("<span class=\"range\">$0</span>");
 	}
 
 	/** Reasons for the report's design, or all reasons if no design is suitable. */

@@ -81,7 +81,7 @@ class StoredSchemasTests {
 	void schemaSixteenShowsItsOwnVerdictReasonsAndDrawing() {
 		ReportView view = stored("16").view();
 		String page = HtmlUtils.htmlUnescape(new String(this.writer.html(view), StandardCharsets.UTF_8));
-		assertThat(page.replace("\u00a0", " ")).contains(view.opening().toString(),
+		assertThat(page.replace("\u00a0", " ").replaceAll("</?span[^>]*>", "")).contains(view.opening().toString(),
 				view.designReasons().topics().get(0).consequence(), view.drawing().backups().english());
 	}
 

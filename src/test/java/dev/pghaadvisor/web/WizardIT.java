@@ -291,6 +291,8 @@ class WizardIT extends BrowserTest {
 		page.getByText("Start with the questions").click();
 		page.locator("#criticality-lab").check();
 		page.getByText("Show the recommendation").click();
+		// The panel's update also changes the URL, which can end the click's own wait.
+		page.locator("#why").waitFor();
 		assertThat(page.locator("h1").textContent()).isEqualTo("Your recommendation");
 	}
 

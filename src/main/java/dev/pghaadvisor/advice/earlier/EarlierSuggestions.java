@@ -82,7 +82,10 @@ public final class EarlierSuggestions {
 		if (!mightPredate || !realCluster) {
 			return Optional.empty();
 		}
-		Answers today = answers.with(Map.of(Derive.KEY, Derive.ALL.id())).knowing(Layout.facts(plan.shape().nodes()));
+		// A generated answers.yaml states every default, which would hide the suggestion.
+		Answers today = Answers.of(answers.questionnaire(), answers.settled())
+			.with(Map.of(Derive.KEY, Derive.ALL.id()))
+			.knowing(Layout.facts(plan.shape().nodes()));
 		if (!today.is("replication", "quorum", "strict")) {
 			return Optional.empty();
 		}

@@ -87,8 +87,9 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 				continue;
 			}
 			String value = question.meant(values.get(0));
-			if (untouched.contains(question.id()) && value.equals(question.defaultOption())
-					&& !omitted.derives(question.id())) {
+			// Stating this default would take the mirrored standby from an older form.
+			boolean unstated = untouched.contains(question.id()) || question.id().equals("second-site");
+			if (unstated && value.equals(question.defaultOption()) && !omitted.derives(question.id())) {
 				continue;
 			}
 			if (question.accepts(value)) {

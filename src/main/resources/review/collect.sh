@@ -15,7 +15,8 @@ words='if then else elif fi case esac in for while do done function return exit 
 pipefail echo printf sleep timeout sudo sh bash env hostname curl wget grep egrep jq awk sed cut head tail tr wc python python3
 pg_isready psql select SELECT pg_is_in_recovery patronictl pgrep pidof pkill kill killall ps nc systemctl service is-active status stop
 haproxy pgbouncer keepalived patroni postgres postmaster localhost GET HEAD OPTIONS OK %{http_code} http_code role .role state .state
-running master primary leader replica standby_leader script misc_path t f alive answers leads pools together twice logger ip address show to member -4'
+running master primary leader replica standby_leader script misc_path t f alive answers leads pools together twice logger ip address show to member -4
+continue writable stranded peer yes no'
 
 # Each format that the review reads has one of these lines. Secrets in other formats can't be recognised.
 formats='^#! ?/|^(scope|restapi|bootstrap|postgresql|etcd3?|ttl|loop_wait|services|data-dir|(listen|advertise)-[a-z]+-urls|initial-cluster|trigger-key|nodename):
@@ -55,7 +56,7 @@ mask() {
 			text ~ /^[A-Z0-9_]+=(https?:\/\/[^ \/]+:[0-9]|"?[0-9]+[.][0-9.]+"?\r?$)/
 	}
 	function limit(end) { if (!cut || end < cut) cut = end }
-	function variable(text) { return text ~ /^[$][{]?([A-Z_]+[0-9]?|[0-9?@])[}]?$/ || (gsub(/[${}]/, "", text) && (text in assigned)) }
+	function variable(text) { return text ~ /^[$][{]?([A-Z_]+[0-9]?|[0-9?@*])[}]?$/ || (gsub(/[${}]/, "", text) && (text in assigned)) }
 	function known(part,  scheme, path, n, address) {
 		if (part ~ /^\/(usr\/)?(local\/)?s?bin\/[a-z0-9_]+$/) sub(/.*\//, "", part)
 		sub(/[.]service$/, "", part)
@@ -69,7 +70,7 @@ mask() {
 		if (n != 2 && !(n == 1 && variable(address[1]))) return 0
 		if (n == 2 && !(address[2] ~ /^[0-9][0-9][0-9]?[0-9]?[0-9]?$/ || variable(address[2]))) return 0
 		if (!(variable(address[1]) || address[1] ~ (scheme ? "^[a-z0-9.-]*$" : "^(localhost|[0-9.]*)$"))) return 0
-		return path ~ /^(\/(primary|master|leader|standby[_-]leader|replica|read-(write|only)(-sync|-quorum)?|a?sync(hronous)?|quorum|health|liveness|readiness|patroni|cluster|alive)?([?]lag)?)?$/ ||
+		return path ~ /^(\/(primary|master|leader|standby[_-]leader|replica|read-(write|only)(-sync|-quorum)?|a?sync(hronous)?|quorum|health|liveness|readiness|patroni|cluster|alive|writable)?([?]lag)?)?$/ ||
 			(path ~ /^\// && variable(substr(path, 2)))
 	}
 	# Any word of a shell command can be a secret, so only the known ones stay.

@@ -29,3 +29,5 @@ ${ssh.install(host, "finish", java.util.List.of())}
 @if(change.added().isEmpty())
 ${ssh.install(members.get(0), "list", java.util.List.of())}
 @endif
+<%-- From now on, the folder's own files count as installed. --%>
+rm -rf former

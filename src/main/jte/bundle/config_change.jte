@@ -12,6 +12,25 @@ check_change() {
 	refuse_if_any
 }
 
+# A change only replaces some files, so it relies on the host having all others.
+check_design() {
+	replaced=" $* " missing=
+	each_file check_installed
+	[ -z "$missing" ] ||
+		fail "nothing was changed, because this host lacks files of this design:$missing. Generate the change from the answers.yaml that you installed last. If you did, install those files by hand first"
+}
+
+check_installed() {
+	if [ ! -e "$4" ]; then
+		missing="$missing $4"
+	elif [ -e "$folder$4" ] && ! cmp -s "$folder$4" "$4"; then
+		case $replaced in
+		*" $4 "*) ;;
+		*) note "$4 differs from $folder$4, but this change doesn't replace it. Unless you edited it, an earlier change is incomplete" ;;
+		esac
+	fi
+}
+
 apply() {
 	# cat keeps the file's owner, mode and SELinux label.
 	for file; do ${el ? "[ \"$file\" = firewalld ] || " : ""}cat "$folder$file" >"$file"; done

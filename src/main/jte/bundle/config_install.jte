@@ -9,7 +9,7 @@
 # You can repeat the first two, also after an interruption. They never restart an installed host's services.
 #
 # The advisor prints these commands for a change to a running cluster. You can repeat them too.
-#   sh install.sh check FILE...              checks the new files, and that this member leads or streams
+#   sh install.sh check FILE...              checks the new and the installed files, and that this member leads or streams
 #   sh install.sh apply FILE...              checks the new files, replaces the old ones and reloads their services
 #   sh install.sh set JSON                   changes the settings that Patroni keeps in etcd
 #   sh install.sh restart replica            restarts PostgreSQL if this is a replica that needs it
@@ -91,7 +91,7 @@ create_folders() {
 ${cluster.byHost("config_folders")}
 }
 
-# Calls one of the next four functions with each file's owner, group, mode and path.
+# Calls a function with each file's owner, group, mode and path.
 each_file() {
 ${cluster.byHost("config_files")}
 }
@@ -196,6 +196,7 @@ files)
 	each_file copy
 	;;
 check)
+	check_design "$@"
 	check_change "$@"
 	case $services in *patroni*) role >/dev/null || fail "nothing was changed. Read journalctl -u patroni, and fix this member first" ;; esac
 	echo "$host passes its checks. After the change, delete the copy in $folder, which has secrets."

@@ -112,6 +112,8 @@ if [ -n "$old" ]; then
 	*) echo "prepare.sh: note: $old uses the $design design, but this bundle uses the ${cluster.plan().shape().design().id()} design. This bundle can only build a new cluster: see 'Change the hosts' in OPERATIONS.md" >&2 ;;
 	esac
 	@endif
+	@else
+	@template.bundle.config_former()
 	@endif
 fi
 

@@ -6,9 +6,9 @@ preview() {
 	edit_answers ~/running.yaml "$2" >~/"$1".yaml
 	lab change "$1"
 	unzip -q ~/"$1".zip -d ~/"$1"
-	sed -n "/^Run these commands/,/^Changed lines/{s,OLD_DIR,$(readlink ~/current),;s/^    //p}" ~/"$1"/*/CHANGE.txt >~/"$1".sh
-	cat ~/"$1".sh
+	commands_in ~/"$1"/*/CHANGE.txt | tee ~/"$1".sh
 }
+commands_in() { sed -n "/^Run these commands/,/^Changed lines/{s,OLD_DIR,$(readlink ~/current),;s/^    //p}" "$1"; }
 setting() { preview "$1" "inventory.setdefault('postgresqlSettings', {})['$1'] = '$2'"; }
 
 # paste_commands NAME: runs them in a terminal.
@@ -27,6 +27,49 @@ refuse_values() {
 	setting lc_monetary de_DE.UTF-8
 	refused 'invalid value for parameter "lc_monetary"' paste_commands lc_monetary </dev/null
 	[ "$(everywhere "$files")" = "$before" ]
+}
+
+# regenerate PYTHON: edits the first folder's own answers, runs the bundle command there, and saves its commands.
+regenerate() {
+	edit_answers ~/current/answers.yaml "$1" >~/edited.yaml
+	cp ~/edited.yaml ~/current/answers.yaml
+	lab update small
+	says '^exit 0' cat ~/preview
+	commands_in ~/preview | tee ~/small.sh
+}
+
+# The corrected change must still include the subnet, which came with the refused value.
+correct_value() {
+	regenerate "inventory['applicationCidrs'].append('203.0.113.0/24'); inventory.setdefault('postgresqlSettings', {})['timezone'] = 'Europe/Berlim'"
+	refused 'invalid value for parameter "TimeZone"' paste_commands small </dev/null
+	[ -d ~/current/former ]
+	regenerate "inventory['postgresqlSettings']['timezone'] = 'Europe/Berlin'"
+	apply small
+	within 30 shown_all timezone Europe/Berlin
+	for host in $(databases); do says 203.0.113.0/24 on "$host" 'nft list ruleset'; done
+	same_files "a refused value, corrected in the same folder"
+}
+
+# same_files NAME: the change is confirmed, and every host has the folder's files.
+same_files() {
+	local host sums
+	[ ! -e ~/current/former ]
+	for host in $(ls ~/current/hosts); do
+		sums=$(sed -n "s,  hosts/$host/,  /,p" ~/current/SHA256SUMS | base64 -w0)
+		on "$host" "echo $sums | base64 -d | sha256sum --quiet -c"
+	done
+	echo "= $1: all $(grep -c '  hosts/' ~/current/SHA256SUMS) generated files on the hosts equal the folder's"
+}
+
+# The check names a file that differs, and refuses without it.
+other_files() {
+	local file
+	file=$(cd ~/current/hosts/pg2 && ls etc/sysctl.d/* | sed -n 1p)
+	on pg2 "cp -p $file /run/kept && echo >>$file"
+	says "note: /$file differs" on pg2 'cd ~ops && sh install.sh check'
+	on pg2 "rm $file"
+	refused "lacks files of this design: /$file" on pg2 'cd ~ops && sh install.sh check'
+	on pg2 "mv /run/kept $file"
 }
 
 reload() {

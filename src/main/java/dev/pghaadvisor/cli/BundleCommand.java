@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.SmallZip;
@@ -28,6 +29,9 @@ import picocli.CommandLine.Spec;
 /** Writes the bundle. */
 @Command(name = "bundle", description = "Writes the files for an answers.yaml, as a zip or into a folder.")
 final class BundleCommand implements Runnable {
+
+	private static final String PENDING = "This preview starts from the last confirmed files, because a change is still pending. "
+			+ "If you apply changes in your own way, confirm each one before your next edit: rm -rf %s%n";
 
 	@Spec
 	private @Nullable CommandSpec spec;
@@ -76,15 +80,19 @@ final class BundleCommand implements Runnable {
 		CommandLine command = Objects.requireNonNull(this.spec).commandLine();
 		Advisor advisor = this.rules.advisor();
 		RunningFolder folder = (place != null && !this.notInstalled) ? RunningFolder.read(place, advisor) : null;
-		Advised asked = input.advise(advisor, (folder != null) ? folder.installed().plan() : null);
+		Advised asked = input.advise(advisor, (folder != null) ? folder.plan() : null);
 		Advised advised = asked.withFiles(advisor, kind(place, folder, asked.files()));
 		ClusterPlan plan = Input.plan(advised);
-		ClusterChange change = (folder != null) ? Changes.between(advisor, folder.installed(), plan, true) : null;
+		ClusterChange change = (folder != null) ? folder.changeTo(plan, advisor) : null;
+		boolean changesHosts = change != null && change.needsWork();
+		if (folder != null && change != null) {
+			change = mentionPending(folder, change, command);
+		}
 		if (change != null && !change.refusals().isEmpty()) {
 			throw Refusal.notWritten(change.text().strip()
 					+ "\n\nNothing was written, because %s has the secrets of the cluster %s. If that was never installed, add --not-installed."
 						.formatted(Objects.requireNonNull(place).toAbsolutePath().normalize(),
-								Objects.requireNonNull(folder).installed().plan().inventory().cluster()));
+								Objects.requireNonNull(folder).plan().inventory().cluster()));
 		}
 		Bundle bundle = new ReportWriter(advisor).download(advised.recommendation(), advised.files());
 		Path target = (place != null) ? place : Path.of(bundle.name() + ".zip");
@@ -97,9 +105,12 @@ final class BundleCommand implements Runnable {
 			// An upgrade needs its preview, although the check refuses this folder.
 			preview(advised, change, command);
 		}
-		written.check(!this.notInstalled);
+		if (folder != null) {
+			folder.refuseAnotherVersion(plan);
+		}
+		written.refuseEdits();
 		if (!this.dryRun) {
-			if (folder != null) {
+			if (folder != null && changesHosts) {
 				folder.remember();
 			}
 			else if (this.notInstalled) {
@@ -120,20 +131,31 @@ final class BundleCommand implements Runnable {
 	 */
 	private BundleKind kind(@Nullable Path place, @Nullable RunningFolder folder, BundleKind recorded)
 			throws IOException {
-		BundleKind there = (place != null && Files.exists(place.resolve("SHA256SUMS"))) ? BundleOutput.kindIn(place)
-				: recorded;
-		if (this.files == BundleKind.DEMO && place != null && Files.exists(place.resolve("SHA256SUMS"))
-				&& there != BundleKind.DEMO) {
+		Optional<BundleKind> found = (place != null) ? RunningFolder.kindOf(place) : Optional.empty();
+		BundleKind there = found.orElse(recorded);
+		if (this.files == BundleKind.DEMO && found.isPresent() && there != BundleKind.DEMO) {
 			throw Refusal.notWritten("Nothing was written, because the demo would replace the files in " + place
 					+ ". Choose another folder.");
 		}
 		if (this.files != null && this.files != there && folder != null
-				&& !folder.installed().plan().shape().platform().enterpriseLinux()) {
+				&& !folder.plan().shape().platform().enterpriseLinux()) {
 			throw Refusal.notWritten(
 					"Nothing was written, because %s has the secrets of a cluster with --files %s. Choose another folder. If that cluster was never installed, add --not-installed."
 						.formatted(folder.folder().toAbsolutePath().normalize(), there.id()));
 		}
 		return Objects.requireNonNullElse(this.files, there);
+	}
+
+	private static ClusterChange mentionPending(RunningFolder folder, ClusterChange change, CommandLine command) {
+		String records = folder.pending();
+		if (records.isEmpty()) {
+			return change;
+		}
+		if (!change.needsWork() && change.refusals().isEmpty()) {
+			return Changes.unconfirmed(change, folder.plan(), records);
+		}
+		command.getErr().printf(PENDING, records);
+		return change;
 	}
 
 	private static void preview(Advised advised, @Nullable ClusterChange change, CommandLine command) {

@@ -9,17 +9,14 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.GitIgnore;
 import dev.pghaadvisor.bundle.Sha256;
-import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.request.AnswersYaml;
 
 /**
@@ -29,22 +26,12 @@ import dev.pghaadvisor.request.AnswersYaml;
  */
 final class BundleOutput {
 
-	private static final String SUMS = "SHA256SUMS";
-
-	/** Only accepts paths inside the folder and outside {@code secrets}. */
-	private static final Pattern SUM = Pattern
-		.compile("(?m)^([0-9a-f]{64}) {2}((?!secrets/)\\w[\\w.-]*+(?:/\\w[\\w.-]*+)*+)$");
-
-	private static final Pattern CLUSTER = Pattern.compile("\"cluster\" : \"([^\"]+)\"");
-
-	private static final Pattern MAJOR = Pattern.compile("\"postgresql-([0-9]+)\"");
-
 	private final Bundle bundle;
 
 	private final Path folder;
 
 	/** The checksum of each file of the bundle that is in the folder now. */
-	private final Map<String, String> shipped = new HashMap<>();
+	private final Map<String, String> shipped;
 
 	/**
 	 * Whether the folder's own answers.yaml is the input, so that its edits are wanted.
@@ -55,33 +42,11 @@ final class BundleOutput {
 		this.inPlace = inPlace;
 		this.bundle = bundle;
 		this.folder = folder;
-		SUM.matcher(text(SUMS)).results().forEach((line) -> this.shipped.put(line.group(2), line.group(1)));
-	}
-
-	/**
-	 * Only the small zip has the cluster's firewall rules, but no script in each host's
-	 * folder.
-	 */
-	static BundleKind kindIn(Path folder) throws IOException {
-		Path list = folder.resolve(SUMS);
-		String sums = Files.isRegularFile(list) ? new String(Files.readAllBytes(list), StandardCharsets.UTF_8) : "";
-		if (sums.contains("  compose.yaml\n")) {
-			return BundleKind.DEMO;
-		}
-		return (sums.contains("/firewall.nft\n") && !sums.contains("/install.sh\n")) ? BundleKind.CONFIGS
-				: BundleKind.FULL;
+		this.shipped = Checksums.in(folder).byPath();
 	}
 
 	private boolean isZip() {
 		return this.folder.toString().toLowerCase(Locale.ROOT).endsWith(".zip") && !Files.isDirectory(this.folder);
-	}
-
-	/** Refuses to lose anything in the folder. */
-	void check(boolean installed) throws IOException {
-		if (installed) {
-			refuseAnotherCluster();
-		}
-		refuseEdits();
 	}
 
 	void write() throws IOException {
@@ -94,27 +59,12 @@ final class BundleOutput {
 	}
 
 	/**
-	 * The other cluster needs its own files, and a rollback needs those of the old
-	 * version.
-	 */
-	private void refuseAnotherCluster() throws IOException {
-		String theirs = cluster(text("topology.json"));
-		String ours = this.bundle.files().containsKey("topology.json")
-				? cluster(this.bundle.file("topology.json").text()) : "another system";
-		if (!theirs.isEmpty() && !theirs.equals(ours) && Files.exists(this.folder.resolve("secrets"))) {
-			throw Refusal.notWritten(
-					"%s has the secrets of the cluster %s, but these files are for %s. Choose another folder. For an upgrade, see UPGRADE.md."
-						.formatted(this.folder.toAbsolutePath().normalize(), theirs, ours));
-		}
-	}
-
-	/**
 	 * Skipping the edited files instead would mix two bundles, which prepare.sh rejects.
 	 */
-	private void refuseEdits() throws IOException {
+	void refuseEdits() throws IOException {
 		List<String> edited = new ArrayList<>();
 		for (BundleFile file : this.bundle.files().values()) {
-			boolean replaceable = file.path().equals(SUMS) ? !this.shipped.isEmpty()
+			boolean replaceable = file.path().equals(Checksums.NAME) ? !this.shipped.isEmpty()
 					: isAsShipped(file.path()) || this.inPlace && file.path().equals(AnswersYaml.NAME);
 			if (Files.exists(this.folder.resolve(file.path()), LinkOption.NOFOLLOW_LINKS) && !replaceable
 					&& !isCurrent(file) && !GitIgnore.isAt(file.path())) {
@@ -137,7 +87,7 @@ final class BundleOutput {
 				Files.writeString(this.folder.resolve(file.path()), GitIgnore.missingFrom(text(file.path())),
 						StandardOpenOption.APPEND);
 			}
-			else if (!file.path().equals(SUMS) && !isCurrent(file)) {
+			else if (!file.path().equals(Checksums.NAME) && !isCurrent(file)) {
 				replace(this.folder.resolve(file.path()), file.bytes(), file.isRunnable());
 			}
 		}
@@ -146,7 +96,7 @@ final class BundleOutput {
 				Files.delete(this.folder.resolve(path));
 			}
 		}
-		replace(this.folder.resolve(SUMS), this.bundle.file(SUMS).bytes(), false);
+		replace(this.folder.resolve(Checksums.NAME), this.bundle.file(Checksums.NAME).bytes(), false);
 	}
 
 	private boolean isCurrent(BundleFile file) throws IOException {
@@ -163,14 +113,6 @@ final class BundleOutput {
 	private String text(String name) throws IOException {
 		Path path = this.folder.resolve(name);
 		return Files.isRegularFile(path) ? new String(Files.readAllBytes(path), StandardCharsets.UTF_8) : "";
-	}
-
-	private static String cluster(String topology) {
-		return topology.isEmpty() ? "" : first(CLUSTER, topology) + " with PostgreSQL " + first(MAJOR, topology);
-	}
-
-	private static String first(Pattern pattern, String text) {
-		return pattern.matcher(text).results().map((found) -> found.group(1)).findFirst().orElse("");
 	}
 
 	/** A half-written file would look like an edit to the next run. */

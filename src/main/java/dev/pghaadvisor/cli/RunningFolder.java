@@ -4,96 +4,199 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.bundle.AnswersFile;
-import dev.pghaadvisor.bundle.Sha256;
+import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.shape.BundleKind;
+import dev.pghaadvisor.report.ClusterChange;
+import dev.pghaadvisor.report.change.Changes;
 import dev.pghaadvisor.report.change.Installed;
 import dev.pghaadvisor.request.AnswersYaml;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A folder with secrets/, and what its cluster runs. Until a playbook has applied new
- * files, former/ describes the old ones.
+ * A folder with secrets, and what its cluster runs. While a change is pending, former/
+ * describes the installed files. The change's commands confirm it by deleting former/.
  *
+ * @param site where the cluster's files are: the folder itself, or interim/ until a kept
+ * server has joined
  * @param answers the input of the installed files
+ * @param plan the cluster that this input describes, after any kept server has joined
  */
-record RunningFolder(Path folder, Path answers, Installed installed) {
+record RunningFolder(Path folder, Path site, Path answers, ClusterPlan plan, Installed installed) {
 
 	private static final String FORMER = "former";
 
-	private static final String SUMS = "SHA256SUMS";
+	private static final String TOPOLOGY = "topology.json";
 
 	private static final String PATRONI = "patroni.yml";
 
 	/** Returns null if the folder holds no prepared bundle. */
 	static @Nullable RunningFolder read(Path folder, Advisor advisor) throws IOException {
-		if (!Files.exists(folder.resolve("secrets")) || !Files.exists(folder.resolve(SUMS))) {
+		Optional<BundleKind> kind = kindOf(folder);
+		boolean beforeJoin = awaitsKeptServer(folder);
+		Path site = beforeJoin ? folder.resolve(KeptServer.FOLDER) : folder;
+		if (kind.isEmpty() || !Files.exists(site.resolve("secrets"))) {
 			return null;
 		}
-		boolean pending = Files.exists(folder.resolve(FORMER).resolve(AnswersFile.PRISTINE));
-		Path source = pending ? folder.resolve(FORMER) : folder;
-		String sums = Files.readString(source.resolve(SUMS));
-		Path answers = source.resolve(AnswersFile.PRISTINE);
-		if (!Files.exists(answers)) {
-			answers = folder.resolve(AnswersYaml.NAME);
-			if (!isShipped(answers, sums)) {
-				throw Refusal.notWritten("This folder is from an earlier release, and " + answers
-						+ " is its only record of the cluster. "
-						+ "Save your edited copy elsewhere and restore that file, such as from git. Then run bundle COPY --output "
-						+ folder);
-			}
-		}
-		ClusterPlan plan = Input
-			.plan(new Input(answers).advise(advisor).withFiles(advisor, BundleOutput.kindIn(folder)));
-		Path patroni = source.resolve(pending ? PATRONI : Installed.patroniPath(plan));
-		return new RunningFolder(folder, answers, new Installed(plan, sums,
-				isShipped(patroni, sums) ? Files.readString(patroni) : Installed.of(plan).patroni()));
+		Path answers = hasRecord(site) ? site.resolve(FORMER).resolve(AnswersFile.PRISTINE) : inputOf(folder);
+		ClusterPlan plan = Input.plan(new Input(answers).advise(advisor).withFiles(advisor, kind.get()));
+		ClusterPlan running = beforeJoin ? KeptServer.of(plan).map(KeptServer::interim).orElse(plan) : plan;
+		return new RunningFolder(folder, site, answers, plan, installedIn(site, running));
 	}
 
-	private static boolean isShipped(Path file, String sums) throws IOException {
-		return Files.isRegularFile(file) && sums.contains(Sha256.hex(Files.readAllBytes(file)));
+	/** Returns empty if the folder holds no bundle. */
+	static Optional<BundleKind> kindOf(Path folder) throws IOException {
+		String sums = Checksums.in(folder).text();
+		if (sums.isEmpty()) {
+			return Optional.empty();
+		}
+		if (sums.contains("  compose.yaml\n")) {
+			return Optional.of(BundleKind.DEMO);
+		}
+		// Only the script zip has firewall rules, but no script in each host's folder.
+		boolean script = sums.contains("/firewall.nft\n") && !sums.contains("/install.sh\n");
+		return Optional.of(script ? BundleKind.CONFIGS : BundleKind.FULL);
 	}
 
 	/**
-	 * Does what {@code prepare.sh --from} would. Each record's last file says that it is
-	 * complete.
+	 * The join copies the secrets and the layout from interim/, and deletes that layout
+	 * once it has finished.
 	 */
-	void remember() throws IOException {
-		if (!this.installed.plan().shape().platform().installed()) {
-			// No playbook would ever remove the record.
-			return;
+	private static boolean awaitsKeptServer(Path folder) throws IOException {
+		Path interim = folder.resolve(KeptServer.FOLDER);
+		if (!Files.exists(interim.resolve("secrets")) || !Files.exists(interim.resolve(Checksums.NAME))) {
+			return false;
 		}
-		for (Path site : sites(this.folder)) {
-			if (Files.exists(site.resolve("topology.json")) && !Files.exists(site.resolve(FORMER + "/topology.json"))
-					&& (site.equals(this.folder) || OtherSite.of(this.installed.plan()).isPresent())) {
-				for (String name : List.of("inventory.yml", "topology.json")) {
-					keep(site, name, Files.readAllBytes(site.resolve(name)));
+		Path layout = folder.resolve(FORMER).resolve(TOPOLOGY);
+		boolean joining = Files.exists(layout) && Files.readString(layout).contains("\"kept_host\" :");
+		return joining || !Files.exists(folder.resolve("secrets/replication"));
+	}
+
+	/** The input is written last, so it marks a complete record. */
+	private static boolean hasRecord(Path site) {
+		return Files.exists(site.resolve(FORMER).resolve(AnswersFile.PRISTINE));
+	}
+
+	private static boolean hasFormerLayout(Path site) {
+		return Files.exists(site.resolve(FORMER).resolve(TOPOLOGY));
+	}
+
+	private static Path inputOf(Path folder) throws IOException {
+		if (Files.exists(folder.resolve(AnswersFile.PRISTINE))) {
+			return folder.resolve(AnswersFile.PRISTINE);
+		}
+		Path answers = folder.resolve(AnswersYaml.NAME);
+		if (!Checksums.in(folder).matches(AnswersYaml.NAME, answers)) {
+			throw Refusal.notWritten("This folder is from an earlier release, and " + answers
+					+ " is its only record of the cluster. "
+					+ "Save your edited copy elsewhere and restore that file, such as from git. Then run bundle COPY --output "
+					+ folder);
+		}
+		return answers;
+	}
+
+	/**
+	 * Only reads files that match their checksum, so never a secret. Today's text stands
+	 * in for a file that was edited or wasn't kept.
+	 */
+	private static Installed installedIn(Path site, ClusterPlan plan) throws IOException {
+		Path source = hasRecord(site) ? site.resolve(FORMER) : site;
+		Checksums sums = Checksums.in(source);
+		Map<String, String> files = new HashMap<>(Components.hostTexts(plan));
+		for (String path : sums.byPath().keySet()) {
+			if (path.startsWith("hosts/") && sums.matches(path, source.resolve(path))) {
+				files.put(path, Files.readString(source.resolve(path)));
+			}
+		}
+		if (sums.matches(Installed.patroniPath(plan), source.resolve(PATRONI))) {
+			files.put(Installed.patroniPath(plan), Files.readString(source.resolve(PATRONI)));
+		}
+		return new Installed(plan, sums.text(), files);
+	}
+
+	ClusterChange changeTo(ClusterPlan wanted, Advisor advisor) {
+		return this.site.equals(this.folder) ? Changes.between(advisor, this.installed, wanted, true)
+				: Changes.beforeJoin(advisor, this.plan, this.installed, wanted);
+	}
+
+	/** The paths of the records that no command has confirmed, or an empty string. */
+	String pending() {
+		return sites().stream()
+			.filter((one) -> hasRecord(one) || hasFormerLayout(one))
+			.map((one) -> one.equals(this.folder) ? FORMER : one.getFileName() + "/" + FORMER)
+			.collect(Collectors.joining(" "));
+	}
+
+	private List<Path> sites() {
+		return OtherSite.of(this.plan).isPresent() ? List.of(this.site, this.folder.resolve(OtherSite.FOLDER))
+				: List.of(this.site);
+	}
+
+	/** A rollback needs the old version's playbooks, so an upgrade can't replace them. */
+	void refuseAnotherVersion(ClusterPlan wanted) {
+		int running = this.plan.shape().platform().postgresql();
+		int version = wanted.shape().platform().postgresql();
+		if (version != running && this.plan.shape().platform().installed()) {
+			throw Refusal.notWritten(
+					"%1$s has the secrets of the cluster %2$s with PostgreSQL %3$s, but these files are for %2$s with PostgreSQL %4$s. Choose another folder. For an upgrade, see UPGRADE.md."
+						.formatted(this.folder.toAbsolutePath().normalize(), this.plan.inventory().cluster(), running, version));
+		}
+	}
+
+	/** Records the installed files before new ones replace them, as prepare.sh --from does. */
+	void remember() throws IOException {
+		for (Path one : sites()) {
+			if (Files.exists(one.resolve(TOPOLOGY)) && !hasFormerLayout(one)) {
+				for (String name : List.of("inventory.yml", TOPOLOGY)) {
+					BundleOutput.replace(one.resolve(FORMER).resolve(name), Files.readAllBytes(one.resolve(name)), false);
 				}
 			}
 		}
-		keep(this.folder, SUMS, this.installed.checksums().getBytes(StandardCharsets.UTF_8));
-		keep(this.folder, PATRONI, this.installed.patroni().getBytes(StandardCharsets.UTF_8));
-		keep(this.folder, AnswersFile.PRISTINE, Files.readAllBytes(this.answers));
-	}
-
-	static void forget(Path folder) throws IOException {
-		for (Path site : Files.isDirectory(folder) ? sites(folder) : List.<Path>of()) {
-			for (String name : List.of(AnswersFile.PRISTINE, "topology.json", "inventory.yml", SUMS, PATRONI)) {
-				Files.deleteIfExists(site.resolve(FORMER).resolve(name));
+		if (hasRecord(this.site)) {
+			return;
+		}
+		if (this.plan.shape().platform().installed()) {
+			// With playbooks, the preview shows settings instead of changed lines.
+			keep(PATRONI, this.installed.patroni());
+		}
+		else {
+			for (Map.Entry<String, String> file : this.installed.hostFiles().entrySet()) {
+				if (this.installed.has(file.getKey())) {
+					keep(file.getKey(), file.getValue());
+				}
 			}
 		}
+		keep(Checksums.NAME, this.installed.checksums());
+		keep(AnswersFile.PRISTINE, Files.readString(this.answers));
 	}
 
-	private static List<Path> sites(Path folder) {
-		return List.of(folder, folder.resolve(OtherSite.FOLDER));
+	private void keep(String name, String text) throws IOException {
+		BundleOutput.replace(this.site.resolve(FORMER).resolve(name), text.getBytes(StandardCharsets.UTF_8), false);
 	}
 
-	private static void keep(Path site, String name, byte[] bytes) throws IOException {
-		BundleOutput.replace(site.resolve(FORMER).resolve(name), bytes, false);
+	/** Deletes the records of a cluster that was never installed. */
+	static void forget(Path folder) throws IOException {
+		for (Path one : List.of(folder, folder.resolve(OtherSite.FOLDER), folder.resolve(KeptServer.FOLDER))) {
+			if (hasRecord(one) || hasFormerLayout(one)) {
+				try (Stream<Path> files = Files.walk(one.resolve(FORMER))) {
+					for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+						Files.delete(file);
+					}
+				}
+			}
+		}
 	}
 
 }

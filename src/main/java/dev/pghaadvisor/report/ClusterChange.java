@@ -81,6 +81,11 @@ public record ClusterChange(Message headline, List<ChangedValue> inputs, List<Ch
 
 	}
 
+	/** Returns whether there is anything to run, or to do by hand. */
+	public boolean needsWork() {
+		return !this.commands.isEmpty() || !this.byHand.isEmpty();
+	}
+
 	/** The change as plain text. */
 	public String text() {
 		return Markdown.render("change", this) + (this.diff.isEmpty() ? "" : "\nChanged lines:\n\n" + this.diff + "\n");

@@ -15,6 +15,7 @@ import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
+import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
@@ -36,39 +37,84 @@ public final class Changes {
 	 * @param sameFolder whether the new files replace the old ones in their folder
 	 */
 	public static ClusterChange between(Advisor advisor, Installed running, ClusterPlan wanted, boolean sameFolder) {
-		Bundle bundle = Components.bundle(wanted, Map.of());
-		Installed files = Installed.of(wanted, bundle);
-		SiteChange change = new SiteChange(running.plan(), wanted);
+		return compare(advisor, new SiteChange(running.plan(), wanted), running, wanted, sameFolder);
+	}
+
+	/**
+	 * A change in a folder whose kept server hasn't joined yet.
+	 * @param planned the final cluster that the interim files were generated for
+	 */
+	public static ClusterChange beforeJoin(Advisor advisor, ClusterPlan planned, Installed interim, ClusterPlan wanted) {
+		SiteChange asked = new SiteChange(planned, wanted);
+		List<Message> refusals = Refusals.beforeJoin(asked);
+		if (!refusals.isEmpty()) {
+			return withoutWork(advisor, asked, refusals);
+		}
+		return compare(advisor, asked, interim, KeptServer.of(wanted).orElseThrow().interim(), true);
+	}
+
+	/**
+	 * Replaces "Nothing changes" while a change is pending, because its commands might
+	 * have stopped halfway.
+	 * @param records the folders to delete
+	 */
+	public static ClusterChange unconfirmed(ClusterChange nothing, ClusterPlan plan, String records) {
+		String way = plan.shape().platform().installed() ? "by-hand.unconfirmed-playbooks" : "by-hand.unconfirmed-script";
+		return new ClusterChange(headline("unconfirmed", plan.inventory().cluster().value(), ""), nothing.inputs(),
+				List.of(), "none", 0, List.of(), List.of(), nothing.verdicts(), List.of(), List.of(),
+				List.of(Message.of("by-hand.unconfirmed", records), Message.of(way)), List.of(), "");
+	}
+
+	/**
+	 * @param asked the clusters that the old and the new answers describe
+	 * @param next the cluster that the hosts will run after this change
+	 */
+	private static ClusterChange compare(Advisor advisor, SiteChange asked, Installed running, ClusterPlan next, boolean sameFolder) {
+		Bundle bundle = Components.bundle(next, Map.of());
+		Installed files = Installed.of(next, bundle);
+		SiteChange change = new SiteChange(running.plan(), next);
 		SettingChanges settings = SettingChanges.between(running, files);
-		List<ClusterChange.ChangedValue> inputs = Stream
-			.concat(Differences.between("", answers(running.plan()), answers(wanted)).stream(),
-					Differences.between("", inventory(running.plan()), inventory(wanted)).stream())
+		List<Message> refusals = Refusals.of(change, settings);
+		if (!refusals.isEmpty()) {
+			return withoutWork(advisor, asked, refusals);
+		}
+		Set<String> changed = files.changedSince(running);
+		Procedure procedure = new Procedure(change, settings, sameFolder);
+		ManualChange manual = next.shape().platform().installed() ? null : new ManualChange(procedure, running, files);
+		if (changed.stream().noneMatch((path) -> path.matches("(second/)?(hosts/.*|topology.json)"))
+				&& (manual == null || !manual.goesBeyondFiles())) {
+			return withoutWork(advisor, asked, List.of());
+		}
+		List<ClusterChange.ChangedValue> inputs = inputs(advisor, asked);
+		Message headline = headline(procedure, inputs, running.plan().inventory().cluster().value());
+		Impact impact = new Impact(procedure, bundle, changed);
+		if (manual != null) {
+			return new ClusterChange(headline, inputs, settings.values(), manual.postgresql(),
+					0, List.of(), manual.clients(impact.clients()), verdicts(advisor, asked),
+					warnings(advisor, asked), List.of(), manual.byHand(), manual.commands(), manual.diff());
+		}
+		return new ClusterChange(headline, inputs, settings.values(), impact.postgresql(),
+				impact.switchovers(), impact.actions(), impact.clients(), verdicts(advisor, asked),
+				warnings(advisor, asked), List.of(), procedure.byHand(), procedure.commands(), "");
+	}
+
+	private static ClusterChange withoutWork(Advisor advisor, SiteChange asked, List<Message> refusals) {
+		String name = asked.then().inventory().cluster().value();
+		return new ClusterChange(headline(refusals.isEmpty() ? "nothing" : "refused", name, ""), inputs(advisor, asked), List.of(),
+				"none", 0, List.of(), List.of(), refusals.isEmpty() ? verdicts(advisor, asked) : List.of(),
+				List.of(), refusals, List.of(), List.of(), "");
+	}
+
+	private static List<ClusterChange.ChangedValue> inputs(Advisor advisor, SiteChange change) {
+		return Stream
+			.concat(Differences.between("", answers(change.then()), answers(change.now())).stream(),
+					Differences.between("", inventory(change.then()), inventory(change.now())).stream())
 			// The router ID follows the VIP, unless it is entered.
 			.filter((one) -> !(one.what().equals("virtualRouterId")
 					&& change.differs((plan) -> plan.inventory().find(InventoryFields.VIP))))
 			.map((one) -> new ClusterChange.ChangedValue(one.what(), one.then(), one.now(), effect(one, change),
 					FieldLabels.words(one, advisor.questionnaire()), sentence(one, change).orElse(null)))
 			.toList();
-		String name = running.plan().inventory().cluster().value();
-		List<Message> refusals = Refusals.of(change, settings);
-		Set<String> changed = files.changedSince(running);
-		if (!refusals.isEmpty()
-				|| changed.stream().noneMatch((path) -> path.matches("(second/)?(hosts/.*|topology.json)"))) {
-			return new ClusterChange(headline(refusals.isEmpty() ? "nothing" : "refused", name, ""), inputs, List.of(),
-					"none", 0, List.of(), List.of(), refusals.isEmpty() ? verdicts(advisor, change) : List.of(),
-					List.of(), refusals, List.of(), List.of(), "");
-		}
-		Procedure procedure = new Procedure(change, settings, sameFolder);
-		Impact impact = new Impact(procedure, bundle, changed);
-		if (!wanted.shape().platform().installed()) {
-			ManualChange manual = new ManualChange(procedure, running, files, bundle);
-			return new ClusterChange(headline(procedure, inputs, name), inputs, settings.values(), manual.postgresql(),
-					0, List.of(), manual.clients(impact.clients()), verdicts(advisor, change),
-					warnings(advisor, change), List.of(), manual.byHand(), manual.commands(), manual.diff());
-		}
-		return new ClusterChange(headline(procedure, inputs, name), inputs, settings.values(), impact.postgresql(),
-				impact.switchovers(), impact.actions(), impact.clients(), verdicts(advisor, change),
-				warnings(advisor, change), List.of(), procedure.byHand(), procedure.commands(), "");
 	}
 
 	private static Optional<Message> sentence(Difference one, SiteChange change) {

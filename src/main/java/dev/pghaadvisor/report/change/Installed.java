@@ -4,10 +4,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.bundle.Bundle;
+import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Role;
@@ -21,16 +23,35 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
  * advisor, so they can differ from what its plan gives today.
  *
  * @param checksums the bundle's SHA256SUMS
- * @param patroni Patroni's configuration on the first database host
+ * @param hostFiles the text of each file under hosts/ by its path, without secrets
  */
-public record Installed(ClusterPlan plan, String checksums, String patroni) {
+public record Installed(ClusterPlan plan, String checksums, Map<String, String> hostFiles) {
+
+	public Installed {
+		hostFiles = Map.copyOf(hostFiles);
+	}
 
 	public static Installed of(ClusterPlan plan) {
 		return of(plan, Components.bundle(plan, Map.of()));
 	}
 
 	static Installed of(ClusterPlan plan, Bundle bundle) {
-		return new Installed(plan, bundle.file("SHA256SUMS").text(), bundle.file(patroniPath(plan)).text());
+		Map<String, String> hostFiles = bundle.files().values().stream().filter((file) -> file.path().startsWith("hosts/")).collect(Collectors.toMap(BundleFile::path, BundleFile::text));
+		return new Installed(plan, bundle.file("SHA256SUMS").text(), hostFiles);
+	}
+
+	/** Patroni's configuration on the first database host. */
+	public String patroni() {
+		return Objects.requireNonNull(this.hostFiles.get(patroniPath(this.plan)));
+	}
+
+	public boolean has(String path) {
+		return this.checksums.contains("  " + path + "\n");
+	}
+
+	/** A file's lines, or none if this side lacks the file. */
+	List<String> lines(String path) {
+		return has(path) ? this.hostFiles.getOrDefault(path, "").lines().toList() : List.of();
 	}
 
 	public static String patroniPath(ClusterPlan plan) {
@@ -53,7 +74,7 @@ public record Installed(ClusterPlan plan, String checksums, String patroni) {
 	}
 
 	private Object config() {
-		return new Yaml(new SafeConstructor(new LoaderOptions())).load(this.patroni);
+		return new Yaml(new SafeConstructor(new LoaderOptions())).load(patroni());
 	}
 
 	Map<String, String> settings() {

@@ -13,11 +13,8 @@ import java.util.stream.Stream;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
-import dev.pghaadvisor.bundle.Bundle;
-import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.ChangeCommands;
 import dev.pghaadvisor.bundle.Ssh;
-import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.inventory.InventoryField;
@@ -48,17 +45,14 @@ final class ManualChange {
 
 	private final Installed wanted;
 
-	private final Bundle bundle;
-
 	/** The changed files of the hosts that stay, by their path in the zip. */
 	private final Map<String, Host> files = new TreeMap<>();
 
-	ManualChange(Procedure procedure, Installed running, Installed wanted, Bundle bundle) {
+	ManualChange(Procedure procedure, Installed running, Installed wanted) {
 		this.procedure = procedure;
 		this.change = procedure.change();
 		this.running = running;
 		this.wanted = wanted;
-		this.bundle = bundle;
 		for (String path : wanted.changedSince(running)) {
 			running.plan()
 				.allHosts()
@@ -88,7 +82,7 @@ final class ManualChange {
 				this.files.keySet()
 					.stream()
 					.anyMatch((path) -> !RELOADED.matcher(FileChange.onHost(path)).matches()
-							|| !this.running.checksums().contains("  " + path + "\n")));
+							|| !this.running.has(path)));
 		return dangers.entrySet()
 			.stream()
 			.filter(Map.Entry::getValue)
@@ -111,20 +105,28 @@ final class ManualChange {
 			.toList();
 	}
 
+	/** Packages, certificates and firewalld rules can change although no host file does. */
+	boolean goesBeyondFiles() {
+		return danger().isPresent() || !withOtherRules().isEmpty();
+	}
+
 	List<Message> byHand() {
+		Optional<Message> danger = danger();
+		if (danger.isPresent()) {
+			return this.procedure.sameFolder() ? List.of(danger.get(), Message.of("by-hand.confirm")) : List.of(danger.get());
+		}
 		Map<String, Boolean> steps = new LinkedHashMap<>();
 		steps.put("chain", true);
 		steps.put("old-dir", !this.procedure.sameFolder());
-		steps.put("same-folder", this.procedure.sameFolder());
+		steps.put("pending", this.procedure.sameFolder());
 		steps.put("old-rules", !withOtherRules().isEmpty());
 		steps.put("new-host", !this.change.added().isEmpty());
 		steps.put("roles", differs(InventoryFields.DATABASE_ROLES));
-		return danger().map(List::of)
-			.orElseGet(() -> steps.entrySet()
+		return steps.entrySet()
 				.stream()
 				.filter(Map.Entry::getValue)
 				.map((step) -> Message.of("by-hand." + step.getKey()))
-				.toList());
+				.toList();
 	}
 
 	List<String> commands() {
@@ -193,14 +195,11 @@ final class ManualChange {
 	}
 
 	String diff() {
-		Map<String, List<String>> before = Components.forHosts(this.change.then())
-			.stream()
-			.collect(Collectors.toMap(BundleFile::path, (file) -> file.text().lines().toList()));
 		return this.files.keySet().stream().flatMap((path) -> {
-			List<String> old = before.getOrDefault(path, List.of());
+			List<String> old = this.running.lines(path);
 			return UnifiedDiffUtils
 				.generateUnifiedDiff("old/" + path, "new/" + path, old,
-						DiffUtils.diff(old, this.bundle.file(path).text().lines().toList()), CONTEXT)
+						DiffUtils.diff(old, this.wanted.lines(path)), CONTEXT)
 				.stream();
 		}).collect(Collectors.joining("\n"));
 	}

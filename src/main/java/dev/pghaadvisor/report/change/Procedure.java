@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.network.Transport;
@@ -38,7 +39,15 @@ record Procedure(SiteChange change, SettingChanges settings, boolean sameFolder)
 		return this.change.gains((plan) -> plan.transport() == Transport.TLS);
 	}
 
+	private boolean beforeJoin() {
+		return KeptServer.awaitedBy(this.change.now()).isPresent();
+	}
+
 	List<String> commands() {
+		return beforeJoin() ? inOwnFolder().stream().map((command) -> in(KeptServer.FOLDER, command)).toList() : inOwnFolder();
+	}
+
+	private List<String> inOwnFolder() {
 		List<String> commands = new ArrayList<>(
 				List.of((this.sameFolder && !upgrades()) ? "sh prepare.sh" : "sh prepare.sh --from OLD_DIR"));
 		if (addsTls()) {
@@ -75,7 +84,11 @@ record Procedure(SiteChange change, SettingChanges settings, boolean sameFolder)
 	}
 
 	private static String inSecond(String command) {
-		return "(cd " + OtherSite.FOLDER + " && " + command + ")";
+		return in(OtherSite.FOLDER, command);
+	}
+
+	private static String in(String folder, String command) {
+		return "(cd " + folder + " && " + command + ")";
 	}
 
 	private List<String> plays(SiteChange site) {
@@ -91,6 +104,7 @@ record Procedure(SiteChange change, SettingChanges settings, boolean sameFolder)
 		ClusterPlan now = this.change.now();
 		Map<String, Boolean> steps = new LinkedHashMap<>();
 		steps.put("old-dir", !this.sameFolder || upgrades());
+		steps.put("before-join", beforeJoin());
 		steps.put("tls", addsTls());
 		steps.put("upgrade", upgrades());
 		steps.put("leading-site", this.change.second().isPresent());

@@ -8,6 +8,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Host;
+import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.network.EtcdEndpoint;
 import dev.pghaadvisor.plan.network.Transport;
@@ -32,6 +34,16 @@ final class Refusals {
 		change.sites().forEach(all::site);
 		all.add(!settings.lowered().isEmpty() && !settings.raised().isEmpty(), "opposite",
 				String.join(", ", settings.lowered()), String.join(", ", settings.raised()));
+		return List.copyOf(all.found);
+	}
+
+	/** What must stay as it is until the kept server has joined. */
+	static List<Message> beforeJoin(SiteChange change) {
+		Host kept = KeptServer.of(change.then()).orElseThrow().host();
+		Refusals all = new Refusals();
+		all.add(change.differs((plan) -> KeptServer.of(plan).map((server) -> server.host().address())), "kept-host",
+				kept.name().value(), kept.address().value());
+		all.add(change.differs((plan) -> plan.shape().platform().postgresql()), "join-first", kept.name().value());
 		return List.copyOf(all.found);
 	}
 

@@ -195,7 +195,7 @@ final class ScriptedCluster implements AutoCloseable {
 					}
 				}
 			}
-			case "update" -> update();
+			case "update" -> update(name.isEmpty() ? "new" : name);
 			case "bundle" -> generate(name, (words.size() > 2) ? words.get(2) : "full");
 			case "change" -> change(name);
 			case "packages" -> this.servers.give("extra.tar",
@@ -230,16 +230,16 @@ final class ScriptedCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Runs the command line's bundle in the current folder, and leaves its output in
+	 * Runs the command line's bundle in one of the admin's folders, and leaves its output in
 	 * ~/preview.
 	 */
-	private void update() {
+	private void update(String folder) {
 		String said = this.servers.enclosure()
 			.command("sh", "-c", """
 					cd "$0"/main-* && "$@" bundle 2>&1
 					echo "exit $?"
 					chown -hR --reference=. .
-					""", this.servers.place("new"), System.getProperty("java.home") + "/bin/java",
+					""", this.servers.place(folder), System.getProperty("java.home") + "/bin/java",
 					"-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
 					AdvisorApplication.class.getName())
 			.within(300)

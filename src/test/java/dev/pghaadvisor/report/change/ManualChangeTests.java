@@ -28,6 +28,7 @@ class ManualChangeTests {
 	/** ssh passes its command through a second shell. */
 	private static final String STAND_INS = """
 			scp() { echo "scp $*"; }
+			rm() { echo "rm $*"; }
 			sleep() { :; }
 			sh() { echo "$*"; [[ $* != *$FAILING* ]]; }
 			sudo() { echo -n 'sudo '; "$@"; }
@@ -43,7 +44,7 @@ class ManualChangeTests {
 				"scp -rp -o Port=2222 -o User=deploy install.sh hosts/db [2001:db8::5]:",
 				"ssh -t -o Port=2222 -o User=deploy 2001:db8::5 sudo install.sh check /etc/patroni/patroni.yml",
 				"install.sh apply", "install.sh set {\"postgresql\":{\"parameters\":{\"max_connections\":520}}}",
-				"install.sh restart leader db");
+				"install.sh restart leader db", "rm -rf former");
 		assertThat(run("root", "never").orThrow()).contains("2001:db8::5 install.sh apply").doesNotContain("sudo");
 	}
 

@@ -1,0 +1,12 @@
+	# The advisor takes former/ for the installed files, until a change's last command deletes it. If the old folder
+	# still has such a record, its own files were never installed.
+	installed=$old
+	[ ! -e "$old/former/generated-from.yaml" ] || installed=$old/former
+	if [ ! -e secrets/replication ] && [ -e "$installed/generated-from.yaml" ] && [ ! -e "$old/topology.json" ]; then
+		mkdir -p former
+		sed -n 's,^[0-9a-f]*  hosts/,hosts/,p' "$installed/SHA256SUMS" | while read -r file; do
+			mkdir -p "former/$(dirname "$file")"
+			[ ! -e "$installed/$file" ] || cp "$installed/$file" "former/$file"
+		done
+		cp "$installed/SHA256SUMS" "$installed/generated-from.yaml" former/
+	fi

@@ -1,0 +1,200 @@
+package dev.pghaadvisor.cli;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+import dev.pghaadvisor.bundle.Sha256;
+import dev.pghaadvisor.support.Command;
+import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Requirement;
+import dev.pghaadvisor.support.Requires;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Generating files never changes what counts as installed. */
+@Exhaustive
+class PendingChangeTests {
+
+	private static final String ANSWERS = "answers.yaml";
+
+	private static final String START = "inventory: {postgresqlSettings: {work_mem: 5MB, max_connections: 200}";
+
+	private static final String SIMPLE = "}\nanswers: {criticality: internal, backups: own";
+
+	private static final String ANSIBLE = START + SIMPLE + "}";
+
+	private static final String SITES = START + SIMPLE + ", sites: distant}";
+
+	private static final String SCRIPT = ANSIBLE + "\nfiles: configs";
+
+	private static final String RHEL = START + SIMPLE + ", platform: rhel-9}";
+
+	private static final String KEPT = START + ", keptHost: pg1" + SIMPLE + ", existing-data: same}";
+
+	@TempDir
+	private Path home;
+
+	@ParameterizedTest
+	@ValueSource(strings = { ANSIBLE, SITES, SCRIPT, RHEL, KEPT })
+	void everyPreviewIsOneChangeFromTheLastConfirmedFiles(String kind) throws IOException {
+		Folder folder = installed(kind);
+		Folder untouched = Folder.installed(this.home.resolve("start"), kind);
+		assertThat(folder.path().resolve("second").toFile().exists()).isEqualTo(kind.equals(SITES));
+		String confirmed = folder.read(ANSWERS);
+		boolean pending = false;
+		List<Step> steps = new ArrayList<>(List.of(Step.values()));
+		steps.addAll(List.of(Step.values()));
+		Collections.shuffle(steps, new Random(Long.getLong("seed", 1) + kind.hashCode()));
+		for (int turn = 0; turn < steps.size(); turn++) {
+			switch (steps.get(turn)) {
+				case RELOAD -> folder.edit("work_mem: .*", "work_mem: " + (10 + turn) + "MB");
+				case RESTART -> folder.edit("max_connections: .*", "max_connections: " + (300 + turn));
+				case SUBNET -> folder.edit("applicationCidrs:", "$0\n  - 10.9." + turn + ".0/24");
+				case DESIGN -> folder.edit(" design: .*", " design: full");
+				case REVERT -> folder.write(ANSWERS, confirmed);
+				case IMPOSSIBLE -> assertRefused(folder, "cluster: main", "cluster: other");
+				case CONFIRM -> {
+					folder.delete("former", "second/former", "interim/former");
+					confirmed = folder.read(ANSWERS);
+					untouched = Folder.installed(this.home.resolve("turn" + turn), folder.read("generated-from.yaml"));
+					pending = false;
+				}
+			}
+			untouched.write(ANSWERS, folder.read(ANSWERS));
+			String expected = untouched.bundle(0, "--dry-run");
+			boolean same = folder.read(ANSWERS).equals(confirmed);
+			String played = steps.subList(0, turn + 1).toString();
+			assertThat(expected.startsWith("Nothing changes")).as("%s%n%s", played, expected).isEqualTo(same);
+			if (same && pending) {
+				assertThat(folder.bundle(0)).as(played).startsWith("An earlier change to main is still pending");
+				assertThat(folder.read("generated-from.yaml")).isEqualTo(untouched.read("generated-from.yaml"));
+			}
+			else {
+				assertThat(folder.bundle(0)).as(played).isEqualTo(expected);
+			}
+			pending |= !same;
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { SCRIPT, RHEL })
+	void anUnsafeChangeGetsNoCommandsUntilItIsReverted(String kind) throws IOException {
+		Folder folder = installed(kind);
+		folder.edit("design: simple", "design: full");
+		assertThat(folder.bundle(0)).contains("unsafe by hand", "confirm it afterwards");
+		folder.edit("5MB", "9MB");
+		assertThat(folder.bundle(0)).contains("unsafe by hand").doesNotContain("install.sh apply");
+		folder.write(ANSWERS, folder.read("former/generated-from.yaml").replace("5MB", "9MB"));
+		assertThat(folder.bundle(0)).contains("Change work_mem", "install.sh list &&\n    rm -rf former\n").doesNotContain("haproxy");
+		folder.bundle(0, "--not-installed");
+		assertThat(folder.path().resolve("former")).doesNotExist();
+	}
+
+	@Test
+	void aChangeWithoutAHostFileIsPendingToo() throws IOException {
+		Folder folder = installed(SCRIPT);
+		folder.edit("inventory:", "$0\n  extensionPackages: [pgvector]");
+		assertThat(folder.bundle(0)).contains("more than new files").isEqualTo(folder.bundle(0));
+	}
+
+	@Test
+	void anEarlierReleaseShowsItsOwnLinesUntilTheChangeIsConfirmed() throws IOException {
+		Folder folder = installed(SCRIPT);
+		String path = "hosts/pg2/etc/keepalived/keepalived.conf";
+		String today = folder.read(path);
+		folder.write(path, "# Earlier\n" + today);
+		folder.write("SHA256SUMS", folder.read("SHA256SUMS").replace(sum(today), sum(folder.read(path))));
+		assertThat(folder.bundle(0)).contains("\n-# Earlier\n").isEqualTo(folder.bundle(0));
+	}
+
+	@Test
+	@Requires(Requirement.BASH)
+	void aDownloadedChangeIsPendingInItsNewFolderWithoutSecrets() throws IOException {
+		Folder old = Folder.generated(this.home.resolve("old"), SCRIPT);
+		Folder next = Folder.generated(this.home.resolve("next"), SCRIPT.replace("200", "300"));
+		Command.of("sh", old.path() + "/prepare.sh").run().orThrow();
+		Command.of("sh", next.path() + "/prepare.sh", "--from", old.path().toString()).run().orThrow();
+		next.edit("5MB", "9MB");
+		old.write(ANSWERS, next.read(ANSWERS));
+		assertThat(next.bundle(0)).contains("200 -> 300").isEqualTo(old.bundle(0));
+		for (Folder folder : List.of(old, next)) {
+			assertThat(folder.read("former/SHA256SUMS")).contains(new Folder(folder.path().resolve("former/hosts")).contents().values());
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			192.0.2.100 | 192.0.2.99 | can't change its
+			database: app | database: shop | can't change its
+			keptHost: pg1 | keptHost: pg2 | is waiting for
+			keptHost: pg1 | '' | is waiting for
+			192.0.2.11 | 192.0.2.19 | is waiting for
+			""")
+	void theInterimClusterRefusesImpossibleChanges(String old, String wanted, String reason) throws IOException {
+		assertThat(assertRefused(installed(KEPT), old, wanted)).contains(reason);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { KEPT, START + ", keptHost: pg1}\nanswers: {derive: all, hosts: two, existing-data: same}" })
+	void theCommandsUseInterimUntilTheJoinHasFinished(String kind) throws IOException {
+		Folder folder = installed(kind);
+		folder.edit("5MB", "9MB");
+		String preview = folder.bundle(0);
+		assertThat(preview).contains("(cd interim && ansible-playbook site.yml)");
+		folder.write("secrets/replication", "x");
+		folder.write("former/topology.json", folder.read("interim/topology.json"));
+		assertThat(folder.bundle(0)).isEqualTo(preview);
+		folder.delete("former");
+		folder.edit("keptHost: pg1", "");
+		assertThat(folder.bundle(0)).startsWith("Nothing changes");
+		folder.edit("9MB", "7MB");
+		assertThat(folder.bundle(0)).contains("9MB -> 7MB").doesNotContain("interim");
+	}
+
+	@Test
+	void eachSiteConfirmsItsOwnPart() throws IOException {
+		Folder folder = installed(SITES);
+		folder.edit("5MB", "9MB");
+		folder.bundle(0);
+		folder.delete("former");
+		assertThat(folder.bundle(0)).contains("still pending", "second/former").isEqualTo(folder.bundle(0));
+		folder.delete("second/former");
+		assertThat(folder.bundle(0)).startsWith("Nothing changes");
+	}
+
+	private Folder installed(String answers) throws IOException {
+		return Folder.installed(this.home.resolve("folder"), answers);
+	}
+
+	private static String assertRefused(Folder folder, String old, String wanted) throws IOException {
+		String answers = folder.read(ANSWERS);
+		folder.edit(old, wanted);
+		Map<Path, String> before = folder.contents();
+		String refusal = folder.bundle(1);
+		assertThat(folder.contents()).isEqualTo(before);
+		folder.write(ANSWERS, answers);
+		return refusal;
+	}
+
+	private static String sum(String text) {
+		return Sha256.hex(text.getBytes(StandardCharsets.UTF_8));
+	}
+
+	private enum Step {
+
+		RELOAD, RESTART, SUBNET, DESIGN, REVERT, IMPOSSIBLE, CONFIRM
+
+	}
+
+}

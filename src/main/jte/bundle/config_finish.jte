@@ -6,7 +6,7 @@
 await patroni role
 @if(view.addOns().pooled())
 # The leader creates PgBouncer's role.
-${replica}await patroni timeout 60 su - postgres -c 'psql -XAtc "\dn pooler_auth" | grep -q . || psql -X -v ON_ERROR_STOP=1 -f /etc/patroni/pooler.sql'
+${replica}await patroni timeout 60 su - postgres -c 'psql -p 5432 -XAtc "\dn pooler_auth" | grep -q . || psql -p 5432 -X -v ON_ERROR_STOP=1 -f /etc/patroni/pooler.sql'
 systemctl enable --now pgbouncer pg-ha-pooler.path
 @endif
 @endif

@@ -1,6 +1,6 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{var api = cluster.view().curlToPatroni() + " -fsS -m 5 \"" + cluster.urls().patroni("$address");}
-query() (cd / && timeout 60 runuser -u postgres -- ${cluster.platform().binDir()}/psql -XAtwc "$1")
+query() (cd / && timeout 60 runuser -u postgres -- ${cluster.platform().binDir()}/psql -p 5432 -XAtwc "$1")
 
 ctl() (
 	set -a

@@ -20,7 +20,7 @@ cd /
 sql() {
 	set -- timeout 10
 	[ "$(id -un)" = postgres ] || set -- "$@" setpriv --reuid=postgres --regid=postgres --init-groups --reset-env
-	"$@" psql -XAtq -v ON_ERROR_STOP=1 -F ' ' -d postgres
+	"$@" psql -p 5432 -XAtq -v ON_ERROR_STOP=1 -F ' ' -d postgres
 }
 
 @endif

@@ -48,7 +48,7 @@ fi
 @endif
 @if(assumed.find(dev.pghaadvisor.plan.inventory.InventoryFields.LOCALE).isPresent())
 # Only initdb reads the locale, so a changed one would have no effect.
-if [ -e "$used/PG_VERSION" ] && locales=$(cd / && runuser -u postgres -- psql -XAtwc 'SELECT DISTINCT datcollate FROM pg_database' 2>/dev/null); then
+if [ -e "$used/PG_VERSION" ] && locales=$(cd / && runuser -u postgres -- psql -p 5432 -XAtwc 'SELECT DISTINCT datcollate FROM pg_database' 2>/dev/null); then
 	echo "$locales" | tr -d - | grep -qixF ${assumed.locale().name().replace("-", "")} ||
 		complain "no database here has the locale ${assumed.locale().name()}, and a running cluster can't change its locale: remove it from answers.yaml, or build a new cluster"
 fi

@@ -75,7 +75,7 @@ ${cluster.single() ? "**The database is down while `pg_upgrade` copies the data.
        ansible-playbook upgrade.yml -e really=yes${cluster.paired() ? " &&\n         " + copyStandby : ""}
        ansible-playbook verify.yml
 
-6. If the leader has `/var/lib/postgresql/NEW_VERSION/update_extensions.sql`, run it with `psql` as `postgres`. Then run `vacuumdb --all --analyze-only`.
+6. If the leader has `/var/lib/postgresql/NEW_VERSION/update_extensions.sql`, run it with `psql -p 5432` as `postgres`. Then run `vacuumdb -p 5432 --all --analyze-only`.
 7. When you no longer need the option to roll back, delete `/var/lib/postgresql/OLD_VERSION` on every database host.
 
 Settings from `hactl edit-config` and the leader's `ALTER SYSTEM` settings are kept. Changes to `postgresql.base.conf` are lost. Logical replication wasn't tested.

@@ -65,7 +65,7 @@
 
     # After a recent change of leader, commits might only start to wait for the replica once its checkpoint has finished.
     - name: Write a checkpoint on the leader
-      ansible.builtin.command: runuser -u postgres -- psql -Xqc CHECKPOINT
+      ansible.builtin.command: runuser -u postgres -- psql -p 5432 -Xqc CHECKPOINT
       args:
         chdir: /
       delegate_to: "{{ leader }}"

@@ -162,7 +162,7 @@
     # pg_stat_activity.
     - name: Change the passwords in PostgreSQL
       ansible.builtin.shell: |
-        cd / && runuser -u postgres -- psql -X -q -v ON_ERROR_STOP=1 -d postgres \
+        cd / && runuser -u postgres -- psql -p 5432 -X -q -v ON_ERROR_STOP=1 -d postgres \
           3</etc/patroni_env.conf 4</etc/patroni_env.conf 5</etc/patroni/application_password <<'SQL'
         \set replication `sed -n 's/^PATRONI_REPLICATION_PASSWORD=//p' <&3`
         \set rewind `sed -n 's/^PATRONI_REWIND_PASSWORD=//p' <&4`
@@ -225,7 +225,7 @@
     - name: Wait until this replica can connect to the leader with the new password
       ansible.builtin.shell: |
         cd /
-        ask() { runuser -u postgres -- psql -XAtqw "$@"; }
+        ask() { runuser -u postgres -- psql -p 5432 -XAtqw "$@"; }
         ask -d "$(ask -d postgres -c 'SHOW primary_conninfo') application_name=pg-ha-rotate replication=true" -c IDENTIFY_SYSTEM
       register: entered
       until: entered.rc == 0

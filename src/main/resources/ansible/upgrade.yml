@@ -195,7 +195,9 @@
 
     # pg_upgrade copies no statistics before version 18, and no extended statistics since then.
     - name: Collect statistics
-      ansible.builtin.command: runuser -u postgres -- vacuumdb --all --analyze-in-stages{{ ' --missing-stats-only' if topology.postgresql.version >= 18 else '' }}
+      ansible.builtin.command: >-
+        runuser -u postgres -- /usr/lib/postgresql/{{ topology.postgresql.version }}/bin/vacuumdb -p 5432
+        --all --analyze-in-stages{{ ' --missing-stats-only' if topology.postgresql.version >= 18 else '' }}
       when: inventory_hostname == upgrade_leader
       async: 1000000
       poll: 2

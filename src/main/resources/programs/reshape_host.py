@@ -85,7 +85,7 @@ def disable(unit: str) -> None:
 
 
 def sql(statement: str) -> str:
-    return run("runuser", "-u", "postgres", "--", "psql", "-XAtq", "-c", statement)
+    return run("runuser", "-u", "postgres", "--", "psql", "--port=5432", "-XAtq", "-c", statement)
 
 
 def leads() -> bool:

@@ -26,6 +26,7 @@ from typing import Any
 Json = dict[str, Any]
 
 AS_POSTGRES = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "--reset-env")
+PSQL = (*AS_POSTGRES, "psql", "--port=5432")
 DISKS = ("/", "/var/lib/postgresql", "/var/lib/etcd", "/var/lib/pgbackrest")
 LATE = object()
 CURL_TIMEOUT = 28
@@ -246,9 +247,9 @@ def probes(topology: Json) -> dict[str, Callable[[], object]]:
         found["rejects_wal"] = rejects_wal
         found["watchdog"] = watchdog
         found["system"] = lambda: system_identifier(data)
-        found["postgresql"] = lambda: json.loads(run(*AS_POSTGRES, "psql", "-XAtqwc", POSTGRESQL))
+        found["postgresql"] = lambda: json.loads(run(*PSQL, "-XAtqwc", POSTGRESQL))
         found["client"] = lambda: client(topology)
-        found["confirms"] = lambda: run(*AS_POSTGRES, "psql", "-XAtqwc", CONFIRMS, seconds=15).strip() == "t"
+        found["confirms"] = lambda: run(*PSQL, "-XAtqwc", CONFIRMS, seconds=15).strip() == "t"
         if topology["backups"]:
             found["backup"] = lambda: backup(topology["backup_stanza"])
         if topology["paired"]:

@@ -52,7 +52,7 @@ def span(seconds: float) -> str:
 
 
 def sql_remedy(host: str, statements: str) -> Row:
-    return Row("What helps", f"On {host}, run: runuser -u postgres -- psql -c {shlex.quote(statements)}")
+    return Row("What helps", f"On {host}, run: runuser -u postgres -- psql -p 5432 -c {shlex.quote(statements)}")
 
 
 class Status:
@@ -281,7 +281,7 @@ class Status:
         if shared_commit_mode(self.config) in WITHOUT_WAITING:
             yield Row("What helps", "On a database host, run: hactl edit-config --force -p synchronous_commit=null")
         else:
-            reset = "psql -c 'ALTER SYSTEM RESET synchronous_commit' -c 'SELECT pg_reload_conf()'"
+            reset = "psql -p 5432 -c 'ALTER SYSTEM RESET synchronous_commit' -c 'SELECT pg_reload_conf()'"
             yield from (Row("What helps", f"On {name}, run: runuser -u postgres -- {reset}") for name in hasty)
 
     def etcd(self) -> Iterator[Row]:

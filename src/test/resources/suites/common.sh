@@ -18,7 +18,7 @@ vip_on_leader() { [ -d hosts/pg1/etc/keepalived ] && [ "$PGPORT" = 6432 ]; }
 address() { sed -n "/^    $1:/{n;s/.* //p}" inventory.yml; }
 on() { ssh -n -o ConnectTimeout=5 "$(address "$1")" "cd /; $2"; }
 sql() { psql -XAtq -v ON_ERROR_STOP=1 -c "$1"; }
-superuser() { on "$1" "runuser -u postgres -- psql -XAtq -d app -c \"$2\""; }
+superuser() { on "$1" "runuser -u postgres -- psql -p 5432 -XAtq -d app -c \"$2\""; }
 play() { ansible-playbook "$@" 2>&1; }
 healthy() { within 240 on pg1 'pg-ha-cluster candidate'; within 60 sql 'SELECT 1'; }
 leader() { healthy; on pg1 'pg-ha-cluster leader'; }

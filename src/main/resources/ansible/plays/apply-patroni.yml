@@ -29,7 +29,7 @@
     # This comes before the new settings, and before any switchover.
     - name: Exempt the superuser from the applications' timeouts
       ansible.builtin.command:
-        cmd: runuser -u postgres -- psql -XAtqw -v ON_ERROR_STOP=1 -f /etc/patroni/superuser.sql
+        cmd: runuser -u postgres -- psql -p 5432 -XAtqw -v ON_ERROR_STOP=1 -f /etc/patroni/superuser.sql
         chdir: /
       register: exempted
       changed_when: exempted.stdout != ""

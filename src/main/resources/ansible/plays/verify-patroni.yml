@@ -104,7 +104,7 @@
 
     - name: Read whether commits wait
       ansible.builtin.command:
-        cmd: runuser -u postgres -- psql -XAtqc "SHOW synchronous_commit"
+        cmd: runuser -u postgres -- psql -p 5432 -XAtqc "SHOW synchronous_commit"
         chdir: /
       register: commit_mode
       changed_when: false
@@ -119,7 +119,7 @@
 
     - name: Read which replicas a commit would wait for
       ansible.builtin.command:
-        cmd: runuser -u postgres -- psql -XAtqc "SHOW synchronous_standby_names"
+        cmd: runuser -u postgres -- psql -p 5432 -XAtqc "SHOW synchronous_standby_names"
         chdir: /
       register: standby_names
       changed_when: false

@@ -25,7 +25,7 @@ from pg_ha import (
 from pg_ha.import_check import holds_data, listed, still_prepared
 from pg_ha.import_record import START_OVER, same_source, save, state
 from pg_ha.servers import Server, quoted, until
-from pg_ha.system import AS_POSTGRES, Failure, run, utc
+from pg_ha.system import AS_POSTGRES, MEMBER_PORT, Failure, run, utc
 
 SUPERUSER = Path("/etc/patroni/superuser.sql")
 # The cutover only starts if the cluster can catch up within this many seconds.
@@ -184,7 +184,7 @@ def complete_cluster(cluster: Server) -> None:
         cluster.ask(f"REVOKE ALL ON DATABASE {quoted(database)} FROM PUBLIC")
     # A physical copy has the source's superuser, without our settings for it.
     if SUPERUSER.exists():
-        run(*AS_POSTGRES, "psql", "-XAtqw", "-v", "ON_ERROR_STOP=1", "-f", SUPERUSER)
+        run(*AS_POSTGRES, "psql", MEMBER_PORT, "-XAtqw", "-v", "ON_ERROR_STOP=1", "-f", SUPERUSER)
     for command in ("pooler setup", "logins repair", "metrics setup", "roles keep"):
         program, verb = f"/usr/local/sbin/pg-ha-{command}".split()
         if Path(program).exists():

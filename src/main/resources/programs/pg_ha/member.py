@@ -13,7 +13,7 @@ from pg_ha import config, sites
 from pg_ha.copies import COMPLETE, NOTE, REPLACEMENT, control, data, program
 from pg_ha.jobs import Job
 from pg_ha.phases import CANCELLING, REVERSIBLE, Member, Record
-from pg_ha.system import Failure, run, sync, write
+from pg_ha.system import MEMBER_PORT, Failure, run, sync, write
 
 RECORD = Path("/var/lib/pg-ha/restore.json")
 # While "restore" exists in this folder, the preflight check stops site.yml and the other playbooks.
@@ -47,7 +47,7 @@ def runs() -> bool:
 
 def leads() -> bool:
     try:
-        return as_postgres("psql", "-XAtwc", "SELECT pg_is_in_recovery()", seconds=10) == "f"
+        return as_postgres("psql", MEMBER_PORT, "-XAtwc", "SELECT pg_is_in_recovery()", seconds=10) == "f"
     except Failure:
         return False
 

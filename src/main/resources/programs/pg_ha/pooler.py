@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from pg_ha import config
-from pg_ha.system import CommandFailure, Failure, run, write
+from pg_ha.system import MEMBER_PORT, CommandFailure, Failure, run, write
 
 STATE = Path("/run/pg-ha-switchover")
 # Holds a process id and a deadline. pg-ha-pooler.service restarts PgBouncer if that process dies or is late.
@@ -34,7 +34,7 @@ def psql(*options: str, seconds: float = 10) -> str:
     """Skips Debian's wrapper and runuser, whose start-up time would add to the pause."""
     program = config.section("postgresql").path("bin_dir") / "psql"
     user = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "--reset-env")
-    return run(*user, program, "-XAtqw", "-v", "ON_ERROR_STOP=1", *options, seconds=seconds)
+    return run(*user, program, MEMBER_PORT, "-XAtqw", "-v", "ON_ERROR_STOP=1", *options, seconds=seconds)
 
 
 def console(*commands: str, seconds: float = 10) -> list[list[str]]:

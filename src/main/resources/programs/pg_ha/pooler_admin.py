@@ -12,7 +12,7 @@ import sys
 from collections.abc import Callable, Sequence
 
 from pg_ha import config, pooler_watch
-from pg_ha.system import dispatch, run
+from pg_ha.system import MEMBER_PORT, dispatch, run
 
 # The function excludes superusers, replication roles and roles with expired passwords (CVE-2025-2291).
 SETUP = r"""
@@ -63,13 +63,14 @@ def console(*options: str) -> None:
 
 def setup() -> None:
     for name in config.section("pooler").texts("auth_databases"):
-        if said := run(*psql(), "-Atq", "-v", "ON_ERROR_STOP=1", "-v", f"database={name}", "postgres", text=SETUP):
+        options = (MEMBER_PORT, "-Atq", "-v", "ON_ERROR_STOP=1", "-v", f"database={name}")
+        if said := run(*psql(), *options, "postgres", text=SETUP):
             print(said)
 
 
 def check() -> None:
     for name in config.section("pooler").texts("auth_databases"):
-        run(*psql(), "-U", "pooler.auth", "-d", name, "-c", "SELECT count(*) FROM pooler_auth.verifier('')")
+        run(*psql(), MEMBER_PORT, "-U", "pooler.auth", "-d", name, "-c", "SELECT count(*) FROM pooler_auth.verifier('')")
 
 
 def main(words: Sequence[str]) -> None:

@@ -4,12 +4,13 @@ import contextlib
 import select
 import subprocess
 
-from pg_ha.system import AS_POSTGRES, Failure
+from pg_ha.system import AS_POSTGRES, MEMBER_PORT, Failure
 
 
 class Session:
     def __init__(self, name: str) -> None:
-        self.command = (*AS_POSTGRES, "psql", "-XAtqw", "-v", "ON_ERROR_STOP=1", f"application_name={name}")
+        options = (MEMBER_PORT, "-XAtqw", "-v", "ON_ERROR_STOP=1")
+        self.command = (*AS_POSTGRES, "psql", *options, f"application_name={name}")
         self.psql: subprocess.Popen[str] | None = None
 
     def line(self, query: str, seconds: float) -> str:

@@ -7,7 +7,7 @@ from typing import TypeVar
 
 from pg_ha import config, logins, sites
 from pg_ha.patroni import Json, ask
-from pg_ha.system import Failure, run
+from pg_ha.system import MEMBER_PORT, Failure, run
 
 T = TypeVar("T")
 
@@ -39,7 +39,7 @@ def as_postgres(program: str, *words: str, seconds: float | None = None) -> str:
 
 
 def query(statement: str, seconds: float | None = 10) -> str:
-    return as_postgres("psql", "-XAtqw", "-c", statement, seconds=seconds)
+    return as_postgres("psql", MEMBER_PORT, "-XAtqw", "-c", statement, seconds=seconds)
 
 
 def slot() -> str:

@@ -11,6 +11,8 @@ from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
 AS_POSTGRES = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "--reset-env")
+# Without a port, Debian's wrapper takes that of a cluster in /etc/postgresql, such as a kept server's old one.
+MEMBER_PORT = "--port=5432"
 
 
 class Failure(Exception):
@@ -39,8 +41,8 @@ def run(*words: str | Path, seconds: float | None = None, text: str | None = Non
 
 
 def sql(statements: str, *options: str) -> str:
-    """Runs SQL as the current user. The statements aren't visible in the process list."""
-    return run("psql", "-XAtqw", "-v", "ON_ERROR_STOP=1", *options, text=statements)
+    """Runs SQL as the current user. The statements aren't in the process list. Options can name another port."""
+    return run("psql", MEMBER_PORT, "-XAtqw", "-v", "ON_ERROR_STOP=1", *options, text=statements)
 
 
 def leads() -> bool:

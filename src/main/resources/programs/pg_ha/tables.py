@@ -13,7 +13,7 @@ from pg_ha import config
 from pg_ha.copies import TABLES, Plan, moment_of, plan, program
 from pg_ha.jobs import report
 from pg_ha.repository import state
-from pg_ha.system import Failure, leads, run, sql, write
+from pg_ha.system import MEMBER_PORT, Failure, leads, run, sql, write
 
 # SQL to send, or a command that prints SQL.
 Part = str | Sequence[str | Path]
@@ -163,7 +163,7 @@ def same_rights(relation: dict[str, Any]) -> str:
 def load(parts: list[Part]) -> None:
     """Sends all parts to the cluster. COMMIT is only sent if every part was complete."""
     with tempfile.TemporaryFile() as said:
-        words = ["psql", "-Xqw", "-v", "ON_ERROR_STOP=1", "-o", "/dev/null"]
+        words = ["psql", MEMBER_PORT, "-Xqw", "-v", "ON_ERROR_STOP=1", "-o", "/dev/null"]
         complete = False
         with subprocess.Popen(words, stdin=subprocess.PIPE, stderr=said, bufsize=0) as psql:
             try:

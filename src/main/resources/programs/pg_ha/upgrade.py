@@ -33,7 +33,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from pg_ha import config, sites, upgrade_plan
-from pg_ha.system import Failure, dispatch, run, write
+from pg_ha.system import MEMBER_PORT, Failure, dispatch, run, write
 from pg_ha.upgrade_plan import Host, Record
 
 HOME = Path("/var/lib/postgresql")
@@ -74,7 +74,7 @@ def postgres(version: str, program: str, *words: str | Path) -> str:
 
 
 def query(statement: str) -> str:
-    return postgres(current(), "psql", "-XAtc", statement)
+    return postgres(current(), "psql", MEMBER_PORT, "-XAtc", statement)
 
 
 def leads() -> bool:
@@ -251,7 +251,7 @@ def rehearse(version: str) -> None:
         scratch = scratch_cluster(version)
         options = ("--schema-only", "--no-role-passwords", "--no-subscriptions", "--encoding=UTF8")
         schema = scratch / "schema.sql"
-        dump = postgres(version, "pg_dumpall", *options)
+        dump = postgres(version, "pg_dumpall", MEMBER_PORT, *options)
         schema.write_text(dump.replace("\nCREATE ROLE postgres;", "", 1), encoding="utf-8")
         shutil.chown(schema, "postgres")
         postgres(version, "pg_ctl", "start", "-D", scratch, "-l", scratch / "server.log", "-o", f"-h '' -k {scratch}")

@@ -14,6 +14,7 @@ SETTINGS = {
     **dict.fromkeys([*NOT_LESS_THAN_THE_LEADER, "max_replication_slots", "max_logical_replication_workers"], "10"),
     "max_slot_wal_keep_size": "2048",
     "wal_level": "logical",
+    **dict.fromkeys(["search_path", "TimeZone", "work_mem"], ""),
 }
 
 
@@ -32,13 +33,15 @@ def database(name: str, **changes: object) -> Row:
 
 
 def role(name: str, password: str = "secret", **changes: object) -> Row:
-    return {"rolname": name, "rolcanlogin": True, "rolpassword": scram.verifier(password), "databases": [], **changes}
+    login = {"rolcanlogin": True, "rolpassword": scram.verifier(password), "expired": None}
+    return {"rolname": name, **login, "databases": [], **changes}
 
 
 def server(*databases: Row) -> Row:
     return {
         **{key: [] for key in ("tablespaces", "closed", "missing_rights", "subscriptions", "slots")},
-        **{key: [] for key in ("prepared", "powerless", "extension_updates", "old_writers")},
+        **{key: [] for key in ("prepared", "powerless", "extension_updates", "old_writers", "unlisted_databases")},
+        "reserved": ["user"],
         "first_role": "postgres",
         "clients": 1,
         "refuses_subscribers": "",
@@ -60,10 +63,12 @@ class CheckTests(unittest.TestCase):
         self.source, self.cluster = server(self.shop), server(database("app"))
         self.host: Row = {"name": "pg1", "address": "192.0.2.11", "glibc": "2.41", "free": 9 * GB}
         self.host.update(locales=["C", "en_US.utf8"], extensions=[])
+        self.inventory: Row = {}
 
     def report(self, method: str = "") -> Row:
         passwords = {"app": "ours", "replicator": "ours"}
-        return Check(self.source, self.cluster, [self.host], passwords, list(passwords)).report(method)
+        check = Check(self.source, self.cluster, [self.host], passwords, list(passwords), inventory=self.inventory)
+        return check.report(method)
 
     def set(self, name: str, value: str) -> None:
         self.source["settings"][name] = {"setting": value, "value": value, "changed": True}
@@ -190,7 +195,7 @@ class CheckTests(unittest.TestCase):
 
     def test_a_standby_needs_the_limits_of_the_source(self) -> None:
         self.set("max_locks_per_transaction", "128")
-        self.refuses("Required in answers.yaml: postgresqlSettings: {max_locks_per_transaction: 128}")
+        self.refuses("postgresqlSettings: {max_locks_per_transaction: 128}")
 
     def test_settings_and_roles_that_applications_would_miss_are_listed(self) -> None:
         self.set("search_path", '"$user", shop')
@@ -205,3 +210,33 @@ class CheckTests(unittest.TestCase):
         self.set("hba_file", "/etc/postgresql/17/main/pg_hba.conf")
         self.set("wal_level", "logical")
         self.chooses("physical", "of the source: autovacuum_vacuum_scale_factor = 0.02, restore_command.")
+
+    def block(self) -> list[str]:
+        return "\n".join(self.report()["lines"]).split("\n\n")[1].splitlines()
+
+    def test_one_block_has_each_field_once_with_the_entries_of_the_user(self) -> None:
+        self.inventory = {"postgresqlSettings": {"max_connections": "10", "work_mem": "9MB"}, "importedRoles": ["a b"]}
+        for name, value in {"max_connections": "150", "TimeZone": "Europe/Berlin", "work_mem": "1MB"}.items():
+            self.set(name, value)
+        self.source["roles"].append(role("clerk", databases=["shop"]))
+        self.source["unlisted_databases"] = [["a", "shop"]]
+        settings = "postgresqlSettings: {max_connections: 150, work_mem: 9MB, timezone: Europe/Berlin}"
+        self.assertEqual(self.block(), [settings, "importedRoles: [a b shop, clerk shop]"])
+        self.refuses("replaces these settings of the source: work_mem = 1MB.")
+
+    def test_the_block_has_nothing_that_the_advisor_or_the_next_check_would_refuse(self) -> None:
+        for name, value in {"x.token": "Zq7wXk93", "default_with_oids": "on", "max_locks_per_transaction": "9"}.items():
+            self.set(name, value)
+        roles = [role("cron", rolpassword=None), role("gone", expired=True), *map(role, ["a.b", "root", "user", "web"])]
+        self.source["roles"] += [{**one, "databases": ["shop"]} for one in roles]
+        self.assertEqual(self.block(), ["importedRoles: [web shop]"])
+        self.chooses("physical", "over the network (cron, gone)")
+        self.chooses("physical", "some names (a.b, root, user)")
+
+    def test_a_pasted_block_is_not_printed_again(self) -> None:
+        self.set("auto_explain.log_analyze", "on")
+        self.set("max_connections", "150")
+        self.inventory = {"postgresqlSettings": {"auto_explain.log_analyze": "on", "max_connections": "150"}}
+        self.refuses("of answers.yaml yet. Run site.yml.")
+        self.cluster["settings"]["max_connections"] = self.source["settings"]["max_connections"]
+        self.assertNotRegex(str(self.report()), "answers.yaml|auto_explain|Not ready")

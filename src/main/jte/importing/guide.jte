@@ -19,12 +19,12 @@
 
 ## 1. Check
 
-Save a superuser's login for the source in this folder. The source must accept it from the cluster's leader, for all databases. On a managed service, use the administrator's login.
+Save a superuser's login for the source in this folder. The source must accept it from the cluster's leader, for all databases. On a managed service, use the administrator's login. For another port than 5432, add one such as `port=5433`.
 
     echo 'host=192.0.2.60 user=postgres password=SECRET' >secrets/source
     ansible-playbook import.yml
 
-The check only reads. It chooses the method and lists what to change on the source, on the hosts and in `answers.yaml`. After you change `answers.yaml`, [install the new bundle](OPERATIONS.md#change-settings) and check again in its folder.
+The check only reads. It chooses the method and lists what to change on the source and on the hosts. It ends with one block to paste into `answers.yaml`, below `inventory:`. The block includes your entries, so it replaces the fields with the same names. Remove any role or address that you don't want to let in. Then [apply the change](OPERATIONS.md#change-settings), and check again.
 
 - **Applications keep their roles and passwords.** List each role with its databases under `importedRoles`, or `pg_hba.conf` rejects it. The playbooks never change these roles.
 - **The check and the cutover refuse to lock users out.** They watch the source's sessions for 2 s, so they miss jobs that aren't running. They also refuse a superuser's session in the imported databases. To go ahead anyway, add `-e ignore_logins=yes`.

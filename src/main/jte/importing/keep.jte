@@ -38,10 +38,16 @@ ${kept} gets etcd, ${cluster.addOns().monitoring() ? "an exporter, " : ""}shorte
 
 ### Step 2: Check
 
-    echo 'host=${server.host().address().value()} user=postgres password=SECRET' >secrets/source
+    echo 'host=${server.host().address().value()} port=5432 user=postgres password=SECRET' >secrets/source
     ansible-playbook import.yml
 
-[The check](#1-check) prints the settings, roles and local logins to carry over. Add them to `answers.yaml` in the folder above, and run `java -jar pg-ha-advisor.jar bundle` there. Then repeat step 1 and the check. If you download a new zip instead, run `sh prepare.sh --from OLD_DIR/${KeptServer.FOLDER}` in its `${KeptServer.FOLDER}/`.
+Use the port that `pg_lsclusters` shows. [The check](#1-check) ends with one block of the settings, roles and local logins to carry over:
+
+1. Paste the block into `answers.yaml` in the folder above, below `inventory:`. Delete the old fields with the same names, because the block includes their entries.
+2. Run `java -jar pg-ha-advisor.jar bundle` there, and then the commands that it prints.
+3. Repeat the check in `${KeptServer.FOLDER}/`.
+
+If you download a new zip instead, run `sh prepare.sh --from OLD_DIR/${KeptServer.FOLDER}` in its `${KeptServer.FOLDER}/`.
 
 **Way back:** the check changes nothing.
 
@@ -79,6 +85,8 @@ On ${kept}, as root:
     ansible-playbook verify.yml
 
 ${kept} copies the database into `${cluster.dataDir()}` while clients keep writing. The playbook refuses before a finished cutover, while the old PostgreSQL runs, and without room for the copy. After an interruption, run it again. Don't replace a host between steps 3 and 6, because the cutover's record would go with it.
+
+The cluster's PostgreSQL listens on port 5432. If the old one used another port, `psql` and `pg_dump` on ${kept} still default to that port, so give your own jobs `-p 5432`.
 
 The cluster now equals a new one with your answers, so use only this folder from here on. At your next change, remove `keptHost` from `answers.yaml`, regenerate the files, and delete `${KeptServer.FOLDER}/`, which has a copy of the secrets. Delete `${home}/main` yourself once you have tested a restore and no longer need the way back.
 

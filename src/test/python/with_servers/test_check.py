@@ -2,6 +2,8 @@
 
 from throwaway import HBA, ServersTest
 
+from pg_ha import import_logins
+
 FULL = "ALTER TABLE t REPLICA IDENTITY FULL"
 TRIGGER = """CREATE TABLE t (a int PRIMARY KEY);
     CREATE TRIGGER stamp BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger();"""
@@ -125,6 +127,22 @@ class CheckTests(ServersTest):
         ):
             with self.subTest(pattern):
                 self.assertRegex(said, pattern)
+
+    def test_the_settings_of_the_superuser_hide_nothing(self) -> None:
+        for server, value in ((self.source, "300000"), (self.cluster, "300s")):
+            self.addCleanup(server.sql, "SELECT pg_reload_conf()", "postgres")
+            for owner, own in (("SYSTEM", value), ("ROLE postgres", "0")):
+                server.sql(f"ALTER {owner} SET lock_timeout = '{own}'", "postgres")
+                self.addCleanup(server.sql, f"ALTER {owner} RESET lock_timeout", "postgres")
+            self.assertEqual("lock_timeout: 5min" in self.check("dump"), server is self.source)
+
+    def test_the_block_admits_the_sessions_of_the_source(self) -> None:
+        self.admit(HBA.replace("shop", "other"))
+        seen = [import_logins.Session("web", "shop", address, False) for address in ("203.0.113.7", "2001:db8::7")]
+        self.replace(import_logins, "sessions", return_value=seen)
+        inventory = 'inventory {"importedRoles": ["web other"], "applicationCidrs": ["192.0.2.0/24"]}\n'
+        block = "importedRoles: [web other shop]\napplicationCidrs: [192.0.2.0/24, 203.0.113.7/32]\n"
+        self.assertIn(block, self.check("dump", inventory=inventory))
 
     def test_users_must_be_able_to_log_in(self) -> None:
         local = HBA.splitlines()[0]

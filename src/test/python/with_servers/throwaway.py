@@ -182,8 +182,8 @@ class ServersTest(HostTest):
     def refused(self, pattern: str, *words: str) -> None:
         self.assertRaisesRegex(SystemExit, pattern, self.step, *words)
 
-    def check(self, *words: str) -> str:
-        with mock.patch("sys.stdin", io.StringIO(self.step("host"))):
+    def check(self, *words: str, inventory: str = "") -> str:
+        with mock.patch("sys.stdin", io.StringIO(inventory + self.step("host"))):
             return "\n".join(json.loads(self.step("check", *words))["lines"])
 
     def copy(self, method: str) -> None:

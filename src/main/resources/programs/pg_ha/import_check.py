@@ -3,10 +3,10 @@
 import hashlib
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from pg_ha import scram
+from pg_ha import import_answers, scram
 from pg_ha.cluster import NOT_LESS_THAN_THE_LEADER
 from pg_ha.servers import NAME, Row
 
@@ -51,17 +51,6 @@ def locale(name: str) -> str:
     return name.lower().replace("-", "")
 
 
-def yaml_text(entries: dict[str, str] | list[str]) -> str:
-    """Formats YAML with single quotes, which Ansible's output doesn't escape."""
-
-    def text(value: str) -> str:
-        return value if re.fullmatch(r"[\w./][\w./ -]*", value) else "'" + value.replace("'", "''") + "'"
-
-    if isinstance(entries, dict):
-        return "{" + ", ".join(f"{name}: {text(value)}" for name, value in entries.items()) + "}"
-    return "[" + ", ".join(map(text, entries)) + "]"
-
-
 def has_rows(database: Row) -> bool:
     return bool(database["tables"] or database["large_objects"])
 
@@ -85,6 +74,8 @@ class Check:
     admitted: the roles that the files let in
     blockers: other problems that stop every method
     remarks: other notes for every method
+    inventory: the fields of answers.yaml
+    access: by field, the entries that the source's sessions and local logins need
     """
 
     source: Row
@@ -95,6 +86,8 @@ class Check:
     traps: Sequence[Trap] = ()
     blockers: Sequence[str] = ()
     remarks: Sequence[str] = ()
+    inventory: Row = field(default_factory=dict)
+    access: dict[str, list[str]] = field(default_factory=dict)
 
     def databases(self) -> list[Row]:
         return [database for database in self.source["databases"] if holds_data(database)]
@@ -253,33 +246,65 @@ class Check:
         return {name: str(value) for name, value in least.items() if int(self.setting(name, self.cluster)) < value}
 
     def differing_settings(self) -> dict[str, str]:
-        ours = self.cluster["settings"]
+        """pg_settings lacks the settings of a library that isn't loaded, so a value in answers.yaml counts too."""
+        ours, stated = self.cluster["settings"], self.inventory.get("postgresqlSettings", {})
         return {
-            name: row["value"]
+            name.lower(): row["value"]
             for name, row in self.source["settings"].items()
-            if row["changed"] and ours.get(name, {}).get("value") != row["value"]
+            if row["changed"] and row["value"] not in (ours.get(name, {}).get("value"), stated.get(name.lower()))
         }
 
     def lost_settings(self) -> dict[str, str]:
-        return {name: value for name, value in self.differing_settings().items() if BEHAVIOUR.fullmatch(name)}
+        """Returns the settings that applications would miss. A value that the user chose stays."""
+        known = {name.lower() for name in self.cluster["settings"]}
+        lost = {}
+        for name, value in self.differing_settings().items():
+            # One change can't both lower and raise such limits, and a higher one does no harm.
+            if name in NOT_LESS_THAN_THE_LEADER and int(value) < int(self.setting(name, self.cluster)):
+                continue
+            wanted = BEHAVIOUR.fullmatch(name) and name not in self.inventory.get("postgresqlSettings", {})
+            if wanted and (name in known or "." in name) and import_answers.takes_setting(name, value):
+                lost[name] = value
+        return lost
 
-    def other_settings(self) -> list[str]:
+    def other_settings(self, carried: dict[str, str]) -> list[str]:
         """Only numbers and switches are shown, because a command or a connection string can contain a secret."""
         return [
             f"{name} = {value}" if re.fullmatch(r"on|off|-?[\d.]+[a-zA-Z]{0,3}", value) else name
             for name, value in self.differing_settings().items()
-            if not BEHAVIOUR.fullmatch(name) and not LOCAL.fullmatch(name)
+            if name not in carried and not LOCAL.fullmatch(name)
         ]
 
-    def locked_out(self) -> list[str]:
-        """Returns a line for importedRoles for each login that the cluster's pg_hba.conf would reject."""
+    def locked_out(self) -> list[list[str]]:
+        """Returns each login that the cluster's pg_hba.conf would reject, followed by its databases."""
         names = [database["datname"] for database in self.databases()]
         return [
-            " ".join([role["rolname"], *usable])
+            [role["rolname"], *usable]
             for role in self.source["roles"]
             if role["rolcanlogin"] and role["rolname"] not in (*OWN_ROLES, *self.admitted, *self.source["powerless"])
             if (usable := [name for name in names if name in role["databases"]])
         ]
+
+    def roles_to_import(self) -> tuple[list[str], list[str]]:
+        """Returns the lines for importedRoles, and notes about the logins that such a line wouldn't let in."""
+        no_password = {role["rolname"] for role in self.source["roles"] if not role["rolpassword"] or role["expired"]}
+        lines, without, unusual = [], set(), set()
+        for role, *databases in [*self.locked_out(), *self.source["unlisted_databases"]]:
+            odd = {name for name in (role, *databases) if not import_answers.takes_name(name, self.cluster["reserved"])}
+            unusual |= odd
+            if role in no_password:
+                without.add(role)
+            elif role not in odd and (usable := [name for name in databases if name not in odd]):
+                lines.append(" ".join([role, *usable]))
+        notes = []
+        if without:
+            notes.append(
+                f"Roles without a valid password can't log in over the network ({listed(sorted(without))}). "
+                "If one needs to, set its password on the source, and check again."
+            )
+        if unusual:
+            notes.append(f"importedRoles can't take some names ({listed(sorted(unusual))}). Give them lines in pgHba.")
+        return lines, notes
 
     def notes(self, method: str) -> Iterator[str]:
         if method == "dump" and self.size() >= SMALL:
@@ -341,15 +366,15 @@ class Check:
             lines += [f"Method: {method}.", *self.notes(method)]
         lines += [f"Fix first: {problem}" for problem in problems]
         lines += [f"Change on the source: {change}" for change in changes]
-        for title, field, entries in (
-            ("Required in answers.yaml", "postgresqlSettings", needed),
-            ("To keep these settings, add to answers.yaml", "postgresqlSettings", self.lost_settings()),
-            ("To let these roles in, add to answers.yaml", "importedRoles", self.locked_out()),
-        ):
-            if entries:
-                lines.append(f"{title}: {field}: " + yaml_text(entries))
-        if others := self.other_settings():
+        if needed:
+            lines.append(f"Fix first: The cluster needs a higher {' and '.join(needed)}.")
+        settings = self.lost_settings() | needed
+        roles, notes = self.roles_to_import()
+        lines += notes
+        if others := self.other_settings(settings):
             lines.append(f"The cluster also replaces these settings of the source: {', '.join(others)}.")
+        additions = {"postgresqlSettings": settings, "importedRoles": roles, **self.access}
+        lines += import_answers.block(self.inventory, additions)
         ready = not (problems or changes or needed)
         lines.append("Ready to copy." if ready else "Not ready. Make these changes, then check again.")
         return {"method": method, "ready": ready, "lines": lines}

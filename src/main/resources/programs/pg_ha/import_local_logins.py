@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 
 from pg_ha import config
-from pg_ha.import_check import listed, yaml_text
+from pg_ha.import_check import listed
 from pg_ha.servers import Row, Server
 
 # The cluster has its own lines for the superuser and for replication.
@@ -24,13 +24,22 @@ def line(rule: Row) -> str | None:
     return " ".join(words)
 
 
+def rules(source: Server) -> list[Row]:
+    return source.ask(RULES) if config.has("kept_host") and source.is_superuser() else []
+
+
+def missing(source: Server, cluster: Server) -> list[str]:
+    """Returns the lines to add to pgHba."""
+    present = {line(rule) for rule in cluster.ask(RULES)}
+    return [text for rule in rules(source) if (text := line(rule)) and text not in present]
+
+
 def remarks(source: Server, cluster: Server) -> Iterator[str]:
-    if not config.has("kept_host") or not source.is_superuser():
+    if not config.has("kept_host"):
         return
     name = config.section("kept_host").text("name")
-    rules, present = source.ask(RULES), {line(rule) for rule in cluster.ask(RULES)}
-    if lines := [text for rule in rules if (text := line(rule)) and text not in present]:
-        yield f"To keep the local logins on {name}, add to answers.yaml: pgHba: {yaml_text(lines)}"
+    if missing(source, cluster):
+        yield f"The local logins on {name} need lines in pgHba."
         yield f"Those logins can only write while {name} leads, so point programs that write at the cluster."
-    if others := [str(rule["line_number"]) for rule in rules if not line(rule)]:
+    if others := [str(rule["line_number"]) for rule in rules(source) if not line(rule)]:
         yield f"Other local logins on {name} end when it joins. See these lines of its pg_hba.conf: {listed(others)}."

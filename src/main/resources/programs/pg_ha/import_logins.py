@@ -88,6 +88,25 @@ def method_for(rules: list[Row], session: Session) -> str | None:
     return None
 
 
+def rejected(source: Server, cluster: Server, databases: list[str], seen: list[Session]) -> list[Session]:
+    """Returns the applications' sessions that no line of the cluster's pg_hba.conf would admit."""
+    logins = source.ask(LOGINS, databases, [*OWN_ROLES, *powerless(source)])
+    roles = {role["rolname"]: role for role in logins if not role["rolsuper"]}
+    rules = cluster.ask(RULES)
+    return [
+        one
+        for one in seen
+        if one.role in roles
+        if not method_for(rules_for(rules, roles[one.role], one.database), one._replace(declines_tls=False))
+    ]
+
+
+def missing_subnets(seen: list[Session]) -> list[str]:
+    """Returns the entries to add to applicationCidrs, which only takes the IPv4 addresses of other machines."""
+    known = [*config.section("import").texts("subnets"), "127.0.0.0/8", "::/0"]
+    return [f"{one.address}/32" for one in seen if not any(within(one.address, subnet) for subnet in known)]
+
+
 def password_problem(method: str, password: str | None) -> str | None:
     if method in ("md5", "scram-sha-256", "password") and password in ("none", "expired"):
         return "it has no valid password"
@@ -112,7 +131,10 @@ def problems(
         elif one.role == "postgres":
             yield f"{who}, but that is the cluster's superuser. Give the application its own role."
         elif all(rule["auth_method"] == "reject" for rule in own):
-            yield f"{who}, but couldn't log in to the cluster. Add '{one.role} {one.database}' to importedRoles."
+            fix = f"Add '{one.role} {one.database}' to importedRoles."
+            if password_problem("md5", passwords.get(one.role)):
+                fix = f"It has no valid password. {set_one} {fix}"
+            yield f"{who}, but couldn't log in to the cluster. {fix}"
         elif not method_for(own, one._replace(declines_tls=False)):
             yield f"{who}, but the cluster doesn't admit that address. Add it to the application subnets."
         elif not (method := method_for(own, one)):

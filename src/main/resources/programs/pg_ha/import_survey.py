@@ -32,6 +32,14 @@ MISSING_RIGHTS = """SELECT name FROM (SELECT unnest(ARRAY['pg_read_all_stats', '
 LIBRARIES = """SELECT DISTINCT ON (collprovider) collprovider::text AS provider,
     pg_collation_actual_version(oid) AS version FROM pg_collation
     WHERE collname = 'und-x-icu' OR collprovider = 'c' AND collcollate !~ '^(C|POSIX)([.]|$)'"""
+SETTINGS = """SELECT name, current_setting(name) AS value, setting,
+    source IN ('configuration file', 'command line') AND setting IS DISTINCT FROM boot_val AS changed
+    FROM pg_settings"""
+# The values that this login's own settings hide. set_config formats them as SHOW does, and ends with the statement.
+OVERRIDDEN = """SELECT s.name, set_config(s.name, f.setting, true) AS value, f.setting,
+    f.setting IS DISTINCT FROM boot_val AS changed
+    FROM pg_settings s JOIN pg_file_settings f ON lower(f.name) = lower(s.name)
+    WHERE applied AND source IN ('user', 'database', 'database user') AND context IN ('user', 'superuser')"""
 
 
 def relations(server: Server, database: str, condition: str) -> list[str]:
@@ -116,16 +124,19 @@ def prepared(server: Server) -> list[str]:
     return sorted(set(found) & set(server.column(query)))
 
 
-def survey(server: Server) -> Row:
-    superuser = server.is_superuser()
-    roles = f"""SELECT rolname, rolcanlogin, rolsuper, rolpassword,
-        ARRAY(SELECT datname::text FROM pg_database WHERE has_database_privilege(r.oid, oid, 'CONNECT')) AS databases
-        FROM {"pg_authid" if superuser else "pg_roles"} r WHERE rolname !~ '^pg_' ORDER BY 1"""
-    settings = """SELECT name, current_setting(name) AS value, setting,
-        source IN ('configuration file', 'command line') AND setting IS DISTINCT FROM boot_val AS changed
-        FROM pg_settings"""
+def settings(server: Server) -> dict[str, Row]:
+    """Returns the values that applications get."""
     # The import's own sessions override some settings.
     plain = Server(server.title, {**server.login, "options": ""})
+    rows = plain.ask(SETTINGS) + (plain.ask(OVERRIDDEN) if server.is_superuser() else [])
+    return {row["name"]: row for row in rows}
+
+
+def survey(server: Server) -> Row:
+    superuser = server.is_superuser()
+    roles = f"""SELECT rolname, rolcanlogin, rolsuper, rolpassword, rolvaliduntil < now() AS expired,
+        ARRAY(SELECT datname::text FROM pg_database WHERE has_database_privilege(r.oid, oid, 'CONNECT')) AS databases
+        FROM {"pg_authid" if superuser else "pg_roles"} r WHERE rolname !~ '^pg_' ORDER BY 1"""
     found = [contents(server, database) for database in databases(server)]
     return {
         "superuser": superuser,
@@ -146,5 +157,6 @@ def survey(server: Server) -> Row:
         "libraries": {row["provider"]: row["version"] for row in server.ask(LIBRARIES)},
         "tablespaces": server.column("SELECT spcname FROM pg_tablespace WHERE spcname !~ '^(pg|rds)_'"),
         "roles": server.ask(roles),
-        "settings": {row["name"]: row for row in plain.ask(settings)},
+        "settings": settings(server),
+        "reserved": server.column("SELECT word FROM pg_get_keywords() WHERE catcode IN ('R', 'T')"),
     }

@@ -94,6 +94,17 @@ def host() -> None:
     print(json.dumps(facts))
 
 
+def described() -> tuple[list[servers.Row], servers.Row]:
+    """Reads a line of JSON for each host, and the fields of answers.yaml from a line that starts with "inventory"."""
+    hosts, inventory = [], {}
+    for line in sys.stdin:
+        if line.startswith("{"):
+            hosts.append(json.loads(line))
+        elif line.startswith("inventory "):
+            inventory = json.loads(line.removeprefix("inventory "))
+    return hosts, inventory
+
+
 def check(method: str = "", *options: str) -> None:
     if method not in ("", *METHODS):
         raise Failure(f"There is no method {method}. Use one of {', '.join(METHODS)}.")
@@ -113,14 +124,21 @@ def check(method: str = "", *options: str) -> None:
     )
     passwords[config.section("cluster").text("application_user")] = APPLICATION_PASSWORD.read_text().strip()
     passwords["replicator"] = patroni.environment()["PATRONI_REPLICATION_PASSWORD"]
-    hosts = [json.loads(line) for line in sys.stdin if line.startswith("{")]
-    admitted = [*config.section("import").texts("roles"), *passwords]
+    hosts, inventory = described()
+    imported = config.section("import").texts("roles")
     traps = [
         *import_traps.find(source, cluster, names),
         *import_expressions.find(source, names),
         *import_extensions.find(source, cluster, names, hosts),
     ]
-    logins = list(import_logins.problems(source, cluster, names, import_logins.sessions(source, names), copied=False))
+    seen = import_logins.sessions(source, names)
+    logins = list(import_logins.problems(source, cluster, names, seen, copied=False))
+    rejected = import_logins.rejected(source, cluster, names, seen)
+    found["unlisted_databases"] = [[one.role, one.database] for one in rejected if one.role in imported]
+    access = {
+        "applicationCidrs": import_logins.missing_subnets(rejected),
+        "pgHba": import_local_logins.missing(source, cluster),
+    }
     blockers: list[str] = []
     remarks = [*import_roles.weak_commits(source), *import_archiving.remarks(source, cluster)]
     remarks += import_local_logins.remarks(source, cluster)
@@ -132,7 +150,8 @@ def check(method: str = "", *options: str) -> None:
             remarks += problems
         else:
             blockers += [f"{problem} {override}" for problem in problems]
-    checked = Check(found, import_survey.survey(cluster), hosts, passwords, admitted, traps, blockers, remarks)
+    ours, admitted = import_survey.survey(cluster), [*imported, *passwords]
+    checked = Check(found, ours, hosts, passwords, admitted, traps, blockers, remarks, inventory, access)
     print(json.dumps(checked.report(method)))
 
 

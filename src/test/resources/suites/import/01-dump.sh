@@ -2,7 +2,7 @@ use 198.51.100.62
 set_up md5
 refused 'Did you mean stage' import -e stag=copy
 import -e stage=copy | tee ~/said
-for line in 'Method: dump' 'statement_timeout: 5min' 'importedRoles: .analyst shop'; do says "$line" cat ~/said; done
+for line in 'Method: dump' 'statement_timeout: 5min' 'without a valid password .*analyst'; do says "$line" cat ~/said; done
 echo "= source: PostgreSQL $(old_sql 'SHOW server_version'), $(old_sql "SELECT pg_size_pretty(pg_database_size('shop'))")"
 old_sql "ALTER ROLE analyst PASSWORD 'secret'"
 PGUSER=analyst PGPASSWORD=secret at_source 'SET statement_timeout = 0; SELECT pg_sleep(3600)' >/dev/null 2>&1 &

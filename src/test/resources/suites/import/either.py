@@ -12,7 +12,7 @@ connect = psycopg2.connect
 
 def either(options):
     try:
-        return connect(options, host=os.environ["SOURCE"], port=5432)
+        return connect(options, host=os.environ["SOURCE"], port=os.environ.get("SOURCE_PORT", "5432"))
     except psycopg2.OperationalError:
         return connect(options)
 

@@ -3,7 +3,7 @@
 old() { ssh -n "$source" "cd /; $1"; }
 old_sql() { ssh "$source" "cd /; runuser -u postgres -- psql -XAtq -v ON_ERROR_STOP=1 -d ${2:-shop}" <<<"$1"; }
 # at_source SQL: as the application.
-at_source() { PGHOST=$source PGPORT=5432 sql "$1"; }
+at_source() { PGHOST=$source PGPORT=${SOURCE_PORT:-5432} sql "$1"; }
 slots() { old_sql 'SELECT count(*) FROM pg_replication_slots'; }
 import() { play import.yml "$@"; }
 leader() { within 240 on pg1 'pg-ha-cluster candidate'; on pg1 'pg-ha-cluster leader'; }

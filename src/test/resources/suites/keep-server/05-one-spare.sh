@@ -12,7 +12,7 @@ major=$(old 'ls /etc/postgresql')
 old_sql "CREATE ROLE follower LOGIN REPLICATION PASSWORD 'secret'"
 old 'echo "host replication follower 192.0.2.11/32 scram-sha-256" >>$(echo /etc/postgresql/*/main)/pg_hba.conf; systemctl reload postgresql'
 on pg1 "localedef -i en_US -f UTF-8 en_US.UTF-8 && pg_ctlcluster $major main stop && rm -r /var/lib/postgresql/$major/main &&
-	runuser -u postgres -- pg_basebackup -d 'host=$source user=follower password=secret' -D /var/lib/postgresql/$major/main -R -C -S follower -c fast &&
+	runuser -u postgres -- pg_basebackup -d 'host=$source port=$SOURCE_PORT user=follower password=secret' -D /var/lib/postgresql/$major/main -R -C -S follower -c fast &&
 	pg_ctlcluster $major main start"
 within 30 says streaming old_sql 'SELECT state FROM pg_stat_replication'
 

@@ -2,8 +2,10 @@
 answers:
   derive: all
   existing-data: same
+  extensions: preloaded
 inventory:
   walDiskGb: 4
+  preloadLibraries: [pg_stat_statements]
   keptHost: pg1
   importedRoles: [shop shop]
   postgresqlSettings: { timezone: Europe/Berlin }

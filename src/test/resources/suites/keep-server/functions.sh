@@ -10,6 +10,8 @@ at_top() {
 	export SOURCE=$source PGUSER=shop PGDATABASE=shop PGPASSWORD='old pa$$' PGSSLMODE=require PGSSLROOTCERT=/none
 }
 at_top
+# Debian gives this port to a second installed version.
+export SOURCE_PORT=5433
 
 # guide TEXT: prints the first block of commands after TEXT.
 guide() { awk -v text="$1" 'index($0, text) { found = 1 } found && /^    / { print; inside = 1; next } inside { exit }' "$top/IMPORT.md" | grep .; }
@@ -32,13 +34,29 @@ refuses_to_join() {
 }
 failed_writes() { echo "= failed writes during that join: $(python3 -c 'import json, sys; print(sum(json.load(sys.stdin)["errors"].values()))' <~/written)"; }
 old_files() { old 'find /var/lib/postgresql/*/main -type f -exec cksum {} + | sort | cksum'; }
-reads_locally() { old "runuser -u report -- psql -XAtd shop -c 'SELECT 1'"; }
+reads_locally() { old "runuser -u report -- psql $* -XAtd shop -c 'SELECT 1'"; }
+
+restart_old_server() { old 'pg_ctlcluster $(ls /etc/postgresql) main restart'; }
+
+# paste_block FILE: puts the check's block below "inventory:" as it was printed, in place of the same fields.
+paste_block() {
+	python3 - "$1" <<'END'
+import pathlib, re, sys
+block = re.search(r"Paste these lines.*\n *\n((?:  \w.*\n)+)", pathlib.Path(sys.argv[1]).read_text())[1]
+file = pathlib.Path("answers.yaml")
+fields = "|".join(re.findall(r"(?m)^  (\w+):", block))
+rest = re.sub(rf"(?m)^  ({fields}):.*\n(  [ -].*\n)*", "", file.read_text())
+file.write_text(rest.replace("inventory:\n", "inventory:\n" + block))
+END
+}
 
 # own_server: Debian's PostgreSQL with its own settings, a job that logs in through the socket, and an application.
 own_server() {
 	lab packages "$(release)" locales-all
 	offer "$@"
 	set_up scram-sha-256
+	old "sed -i 's/^port = 5432/port = $SOURCE_PORT/' /etc/postgresql/*/main/postgresql.conf"
+	restart_old_server
 	old 'useradd report; echo "host replication replicator 192.0.2.0/24 scram-sha-256" >>$(echo /etc/postgresql/*/main)/pg_hba.conf'
 	old_sql "CREATE ROLE report LOGIN; ALTER SYSTEM SET max_slot_wal_keep_size = '2GB'; SELECT pg_reload_conf()"
 	reads_locally
@@ -46,7 +64,7 @@ own_server() {
 
 install_the_others() {
 	follow 'Step 1:' .
-	echo "host=$source user=postgres password='it\\'s secret'" >interim/secrets/source
+	echo "host=$source port=$SOURCE_PORT user=postgres password='it\\'s secret'" >interim/secrets/source
 }
 
 # move NAME: steps 3 and 4, while the application writes.

@@ -62,7 +62,8 @@
 
   form.addEventListener('input', ({ target, inputType }) => {
     const pasted = inputType === 'insertFromPaste' && ['hostList', 'standbyHosts'].includes(target.id);
-    (pasted || target.matches('select, .roles input') ? refresh : draw)();
+    (pasted || target.matches('select, .roles input, [name=keptHost]') ? refresh : draw)();
+    form.querySelector(`[data-shows="${target.id}"]`)?.replaceChildren(target.value);
   });
   // Typed lines fill the rows before the user edits those, because they would replace the edits later.
   form.addEventListener('focusin', ({ target, relatedTarget }) => {

@@ -10,6 +10,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.PlanChoices;
 import dev.pghaadvisor.plan.inventory.Hardware;
@@ -39,7 +40,7 @@ public record Order(long count, Message kind, Message size) {
 
 	static List<Order> of(ClusterPlan plan) {
 		List<Order> order = new ArrayList<>(
-				machines(plan, plan.shape().nodes()).stream().map(Machines::order).toList());
+				newMachines(plan).stream().map(Machines::order).toList());
 		if (plan.shape().addOns().s3()) {
 			order.add(new Order(1, Message.of("order.bucket"), backups(plan, backupGb(plan))));
 		}
@@ -54,12 +55,28 @@ public record Order(long count, Message kind, Message size) {
 	static List<Message> sizing(ClusterPlan plan) {
 		boolean stated = plan.inventory().find(InventoryFields.DATABASE_SIZE_GB).isPresent();
 		return Stream
-			.of(Message.of("order.in-total", total(plan, plan.shape().nodes())),
+			.of(Message.of("order.in-total", total(newMachines(plan))), existingServer(plan),
 					Message.of(stated ? "order.stated-size" : "order.size-assumed", plan.databaseGb(),
 							plan.advice().answers().get(WriteLoad.CHOICE).peak()),
 					reasons(plan))
 			.filter((one) -> !one.equals(Message.NONE))
 			.toList();
+	}
+
+	private static Message existingServer(ClusterPlan plan) {
+		if (KeptServer.obstacle(plan).isPresent()) {
+			return Message.NONE;
+		}
+		return Message.of(KeptServer.of(plan).isPresent() ? "order.kept" : "order.can-keep");
+	}
+
+	/** A kept server runs PostgreSQL and etcd, so it is one of the first kind. */
+	private static List<Machines> newMachines(ClusterPlan plan) {
+		List<Machines> all = new ArrayList<>(machines(plan, plan.shape().nodes()));
+		if (KeptServer.of(plan).isPresent()) {
+			all.set(0, all.get(0).oneFewer());
+		}
+		return all.stream().filter((one) -> one.count() > 0).toList();
 	}
 
 	/** Why we recommend each machine beyond three. */
@@ -88,7 +105,10 @@ public record Order(long count, Message kind, Message size) {
 
 	/** Adds up all machines of both sites, if the first site had these nodes. */
 	static Message total(ClusterPlan plan, Nodes nodes) {
-		List<Machines> all = machines(plan, nodes);
+		return total(machines(plan, nodes));
+	}
+
+	private static Message total(List<Machines> all) {
 		return Message.of("order.total", sum(all, (one) -> 1), sum(all, Machines::cores), sum(all, Machines::memoryGb),
 				sum(all, Machines::diskGb));
 	}
@@ -163,6 +183,10 @@ public record Order(long count, Message kind, Message size) {
 	}
 
 	private record Machines(int count, String kind, int cores, int memoryGb, int diskGb, Message disks) {
+
+		Machines oneFewer() {
+			return new Machines(this.count - 1, this.kind, this.cores, this.memoryGb, this.diskGb, this.disks);
+		}
 
 		Order order() {
 			return new Order(this.count, Message.of("order." + this.kind),

@@ -14,6 +14,7 @@ import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.report.Decision;
 import dev.pghaadvisor.report.ReportWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +91,15 @@ class KeptServerTests {
 		assertThat(firstScreen(consult(answers, ""))).startsWith("All hosts must be new").contains(reason);
 		assertThatExceptionOfType(InvalidInventoryException.class).isThrownBy(() -> consult(answers, "pg1"))
 			.satisfies((refusal) -> assertThat(refusal.errors().get(0).message()).contains(reason));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "backups=own, '', 3, 3 machines, one database host fewer", "backups=own, pg1, 2, 2 machines, one more database host",
+			"hosts=two, pg2, 1, 2 machines, one more database host" })
+	void onlyNewMachinesAreOrdered(String answers, String kept, int databases, String total, String note) {
+		Decision decision = new ReportWriter(ADVISOR).view(consult(answers, kept)).decision();
+		assertThat(decision.order().get(0).toString()).startsWith(databases + " × Database host");
+		assertThat(decision.sizing().toString()).contains("In total: " + total, note);
 	}
 
 	@Test

@@ -9,6 +9,7 @@ import java.util.Optional;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
@@ -17,6 +18,7 @@ import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.network.EtcdEndpoint;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.RequestVersion;
+import dev.pghaadvisor.text.Messages;
 
 import org.springframework.stereotype.Component;
 import org.springframework.util.LinkedMultiValueMap;
@@ -114,9 +116,18 @@ public class Drafts {
 			errors.addAll(ex.errors());
 			recommendation = withExamples(given, table);
 		}
+		// Only a form that asked the question must answer it.
+		if (typed.containsKey(KeptChoice.SHOWN) && canKeepServer(recommendation) && table.sheet() != null
+				&& new KeptChoice(table.sheet()).isMissing()) {
+			errors.add(new InputError(KeptChoice.FIELD, Messages.text("field.kept-host.missing"), List.of()));
+		}
 		table.questions().forEach((asked) -> errors.removeIf((error) -> error.field().equals(asked.field())));
 		errors.addAll(table.questions());
 		return draft(given, table, typed, recommendation, errors);
+	}
+
+	private static boolean canKeepServer(Recommendation recommendation) {
+		return recommendation.plan() != null && KeptServer.obstacle(recommendation.plan()).isEmpty();
 	}
 
 	/** Replaces the user's hosts with examples that have the same roles. */
@@ -138,7 +149,16 @@ public class Drafts {
 			inventory.putAll(table.sheet().exampleStandby());
 		}
 		try {
-			return this.advisor.consult(given.onPage(), inventory);
+			Recommendation examples = this.advisor.consult(given.onPage(), inventory);
+			if (table.sheet() != null && canKeepServer(examples)) {
+				for (KeptChoice.Option host : new KeptChoice(table.sheet()).options()) {
+					if (host.chosen()) {
+						inventory.put(KeptChoice.FIELD, table.sheet().first().hostName(host.row()));
+						return this.advisor.consult(given.onPage(), inventory);
+					}
+				}
+			}
+			return examples;
 		}
 		catch (InvalidInventoryException ex) {
 			return this.advisor.consult(given.onPage(),

@@ -30,6 +30,9 @@ record EnteredFields(HostSheet sheet) {
 		if (fields.isEmpty() && this.sheet.first().isUntouched() && this.sheet.second().isUntouched()) {
 			return fields;
 		}
+		if (new KeptChoice(this.sheet).none() && this.sheet.typed().containsKey(KeptChoice.FIELD)) {
+			fields.put(KeptChoice.FIELD, "");
+		}
 		fields.put(HostSheet.ROWS, "yes");
 		addRows(this.sheet.first(), fields);
 		addRows(this.sheet.second(), fields);
@@ -67,6 +70,8 @@ record EnteredFields(HostSheet sheet) {
 			.forEach((field) -> fields.remove(field.id()));
 		fields.keySet().removeIf((name) -> this.sheet.sites().size() == 1 && name.startsWith(SiteRows.SECOND + "["));
 		if (!withAddresses) {
+			// An empty name would mean "None".
+			fields.remove(KeptChoice.FIELD);
 			fields.replaceAll(EnteredFields::anonymous);
 		}
 		return fields;

@@ -61,7 +61,7 @@ public record HostSheet(MultiValueMap<String, String> typed, SiteRows first, Sit
 		this.typed.set(InventoryFields.BACKUP_HOST_NAME.id(), name(row));
 	}
 
-	private String name(int row) {
+	String name(int row) {
 		return this.first.rows().get(row).orElse("name", this.first.hostName(row)).value("name");
 	}
 

@@ -138,6 +138,7 @@ public record HostTable(MultiValueMap<String, String> fields, List<String> notes
 				sheet.second()
 					.edited(button)
 					.withBackupRow(!sheet.second().rows().isEmpty() && advised.shape().addOns().backupHost()));
+		new KeptChoice(sheet).follow(shown.first());
 		return new HostTable(new SheetFields(sheet).fields(), notes, questions, unseen, sheet);
 	}
 

@@ -27,6 +27,7 @@ import dev.pghaadvisor.web.input.FormField;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.HostRow;
 import dev.pghaadvisor.web.input.HostSheet;
+import dev.pghaadvisor.web.input.KeptChoice;
 
 import org.springframework.util.MultiValueMap;
 
@@ -55,7 +56,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 
 	/** The sections that a field's name decides, instead of its group. */
 	private static final Map<String, String> SECTIONS = Map.of("applicationCidrs", "APPLICATIONS",
-			"vip|interface|keptHost", "VIP", "standbyVip", "STANDBY_VIP", "standbyHosts", "STANDBY_LINES",
+			"vip|interface", "VIP", "standbyVip", "STANDBY_VIP", "standbyHosts", "STANDBY_LINES",
 			"backupHost(Name|Address)", "BACKUP_HOST", "backupHostSsh.*", "BACKUP_SSH", "s3.*", "S3",
 			"backup(Time|Retention|Link).*", "SCHEDULE", "cluster|database|applicationUser", "NAMES",
 			"databaseMemoryGb", "SIZES");
@@ -128,7 +129,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 			return true;
 		}
 		if (field == InventoryFields.KEPT_HOST) {
-			// A refused name stays in view, so that the user can clear it.
+			// A refused name stays in view, so that the user can choose "None".
 			return KeptServer.obstacle(plan).isEmpty() || !sheet.text(field.id()).isBlank();
 		}
 		Set<Role> roles = plan.hosts().stream().flatMap((host) -> host.roles().stream()).collect(Collectors.toSet());
@@ -138,6 +139,9 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	}
 
 	private static String section(InventoryField<?> field, ClusterPlan plan) {
+		if (field == InventoryFields.KEPT_HOST) {
+			return "KEPT";
+		}
 		// Users who have said that they run etcd don't have to look for its field.
 		if (field == InventoryFields.ETCD_ENDPOINTS && plan.advice().answers().is("etcd", "existing")) {
 			return InventoryField.Group.MAIN.name();
@@ -188,6 +192,10 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	public Map<String, List<HostFields>> bySite() {
 		return this.hosts.stream()
 			.collect(Collectors.groupingBy(HostFields::site, LinkedHashMap::new, Collectors.toList()));
+	}
+
+	public KeptChoice kept() {
+		return new KeptChoice(this.sheet);
 	}
 
 	public List<HostFields> rows() {

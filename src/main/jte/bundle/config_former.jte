@@ -2,7 +2,7 @@
 	# still has such a record, its own files were never installed.
 	installed=$old
 	[ ! -e "$old/former/generated-from.yaml" ] || installed=$old/former
-	if [ ! -e secrets/replication ] && [ -e "$installed/generated-from.yaml" ] && [ ! -e "$old/topology.json" ]; then
+	if [ ! -e secrets/replication ] && [ -e "$installed/generated-from.yaml" ] && [ -e "$old/install.sh" ]; then
 		mkdir -p former
 		sed -n 's,^[0-9a-f]*  hosts/,hosts/,p' "$installed/SHA256SUMS" | while read -r file; do
 			mkdir -p "former/$(dirname "$file")"

@@ -113,7 +113,7 @@ if [ -n "$old" ]; then
 	esac
 	@endif
 	@else
-	@template.bundle.config_former()
+@template.bundle.config_former()
 	@endif
 fi
 

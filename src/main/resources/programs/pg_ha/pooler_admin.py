@@ -69,8 +69,9 @@ def setup() -> None:
 
 
 def check() -> None:
+    query = "SELECT count(*) FROM pooler_auth.verifier('')"
     for name in config.section("pooler").texts("auth_databases"):
-        run(*psql(), MEMBER_PORT, "-U", "pooler.auth", "-d", name, "-c", "SELECT count(*) FROM pooler_auth.verifier('')")
+        run(*psql(), MEMBER_PORT, "-U", "pooler.auth", "-d", name, "-c", query)
 
 
 def main(words: Sequence[str]) -> None:

@@ -21,7 +21,8 @@ record Checksums(String text) {
 
 	static Checksums in(Path folder) throws IOException {
 		Path list = folder.resolve(NAME);
-		return new Checksums(Files.isRegularFile(list) ? new String(Files.readAllBytes(list), StandardCharsets.UTF_8) : "");
+		return new Checksums(
+				Files.isRegularFile(list) ? new String(Files.readAllBytes(list), StandardCharsets.UTF_8) : "");
 	}
 
 	Map<String, String> byPath() {

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.bundle.AnswersFile;
-import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.OtherSite;
@@ -107,14 +106,11 @@ record RunningFolder(Path folder, Path site, Path answers, ClusterPlan plan, Ins
 		return answers;
 	}
 
-	/**
-	 * Only reads files that match their checksum, so never a secret. Today's text stands
-	 * in for a file that was edited or wasn't kept.
-	 */
+	/** Only reads files that match their checksum, so never a secret. */
 	private static Installed installedIn(Path site, ClusterPlan plan) throws IOException {
 		Path source = hasRecord(site) ? site.resolve(FORMER) : site;
 		Checksums sums = Checksums.in(source);
-		Map<String, String> files = new HashMap<>(Components.hostTexts(plan));
+		Map<String, String> files = new HashMap<>();
 		for (String path : sums.byPath().keySet()) {
 			if (path.startsWith("hosts/") && sums.matches(path, source.resolve(path))) {
 				files.put(path, Files.readString(source.resolve(path)));
@@ -123,7 +119,7 @@ record RunningFolder(Path folder, Path site, Path answers, ClusterPlan plan, Ins
 		if (sums.matches(Installed.patroniPath(plan), source.resolve(PATRONI))) {
 			files.put(Installed.patroniPath(plan), Files.readString(source.resolve(PATRONI)));
 		}
-		return new Installed(plan, sums.text(), files);
+		return Installed.recorded(plan, sums.text(), files);
 	}
 
 	ClusterChange changeTo(ClusterPlan wanted, Advisor advisor) {
@@ -151,16 +147,21 @@ record RunningFolder(Path folder, Path site, Path answers, ClusterPlan plan, Ins
 		if (version != running && this.plan.shape().platform().installed()) {
 			throw Refusal.notWritten(
 					"%1$s has the secrets of the cluster %2$s with PostgreSQL %3$s, but these files are for %2$s with PostgreSQL %4$s. Choose another folder. For an upgrade, see UPGRADE.md."
-						.formatted(this.folder.toAbsolutePath().normalize(), this.plan.inventory().cluster(), running, version));
+						.formatted(this.folder.toAbsolutePath().normalize(), this.plan.inventory().cluster(), running,
+								version));
 		}
 	}
 
-	/** Records the installed files before new ones replace them, as prepare.sh --from does. */
+	/**
+	 * Records the installed files before new ones replace them, as prepare.sh --from
+	 * does.
+	 */
 	void remember() throws IOException {
 		for (Path one : sites()) {
 			if (Files.exists(one.resolve(TOPOLOGY)) && !hasFormerLayout(one)) {
 				for (String name : List.of("inventory.yml", TOPOLOGY)) {
-					BundleOutput.replace(one.resolve(FORMER).resolve(name), Files.readAllBytes(one.resolve(name)), false);
+					BundleOutput.replace(one.resolve(FORMER).resolve(name), Files.readAllBytes(one.resolve(name)),
+							false);
 				}
 			}
 		}

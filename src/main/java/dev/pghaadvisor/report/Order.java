@@ -39,8 +39,7 @@ public record Order(long count, Message kind, Message size) {
 	private static final int COMPRESSION = 3;
 
 	static List<Order> of(ClusterPlan plan) {
-		List<Order> order = new ArrayList<>(
-				newMachines(plan).stream().map(Machines::order).toList());
+		List<Order> order = new ArrayList<>(newMachines(plan).stream().map(Machines::order).toList());
 		if (plan.shape().addOns().s3()) {
 			order.add(new Order(1, Message.of("order.bucket"), backups(plan, backupGb(plan))));
 		}

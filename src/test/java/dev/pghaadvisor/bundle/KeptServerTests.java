@@ -94,7 +94,8 @@ class KeptServerTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "backups=own, '', 3, 3 machines, one database host fewer", "backups=own, pg1, 2, 2 machines, one more database host",
+	@CsvSource({ "backups=own, '', 3, 3 machines, one database host fewer",
+			"backups=own, pg1, 2, 2 machines, one more database host",
 			"hosts=two, pg2, 1, 2 machines, one more database host" })
 	void onlyNewMachinesAreOrdered(String answers, String kept, int databases, String total, String note) {
 		Decision decision = new ReportWriter(ADVISOR).view(consult(answers, kept)).decision();

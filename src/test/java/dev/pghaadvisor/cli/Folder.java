@@ -26,7 +26,8 @@ record Folder(Path path) {
 
 	static Folder installed(Path path, String answers) throws IOException {
 		Folder folder = generated(path, answers);
-		folder.write(Files.exists(path.resolve("interim")) ? "interim/secrets/replication" : "secrets/replication", "x");
+		folder.write(Files.exists(path.resolve("interim")) ? "interim/secrets/replication" : "secrets/replication",
+				"x");
 		return folder;
 	}
 
@@ -34,8 +35,10 @@ record Folder(Path path) {
 	String bundle(int status, String... options) {
 		StringWriter out = new StringWriter();
 		StringWriter errors = new StringWriter();
-		String[] words = Stream.concat(Stream.of("bundle", "-o", this.path.toString()), Stream.of(options)).toArray(String[]::new);
-		assertThat(Commands.run(new PrintWriter(out), new PrintWriter(errors), words)).as("%s%s", out, errors).isEqualTo(status);
+		String[] words = Stream.concat(Stream.of("bundle", "-o", this.path.toString()), Stream.of(options))
+			.toArray(String[]::new);
+		assertThat(Commands.run(new PrintWriter(out), new PrintWriter(errors), words)).as("%s%s", out, errors)
+			.isEqualTo(status);
 		return (status == 0) ? out.toString().replaceFirst("(Wrote|Would write) \\d+ files.*", "") : errors.toString();
 	}
 

@@ -96,7 +96,8 @@ class PendingChangeTests {
 		folder.edit("5MB", "9MB");
 		assertThat(folder.bundle(0)).contains("unsafe by hand").doesNotContain("install.sh apply");
 		folder.write(ANSWERS, folder.read("former/generated-from.yaml").replace("5MB", "9MB"));
-		assertThat(folder.bundle(0)).contains("Change work_mem", "install.sh list &&\n    rm -rf former\n").doesNotContain("haproxy");
+		assertThat(folder.bundle(0)).contains("Change work_mem", "install.sh list &&\n    rm -rf former\n")
+			.doesNotContain("haproxy");
 		folder.bundle(0, "--not-installed");
 		assertThat(folder.path().resolve("former")).doesNotExist();
 	}
@@ -129,7 +130,8 @@ class PendingChangeTests {
 		old.write(ANSWERS, next.read(ANSWERS));
 		assertThat(next.bundle(0)).contains("200 -> 300").isEqualTo(old.bundle(0));
 		for (Folder folder : List.of(old, next)) {
-			assertThat(folder.read("former/SHA256SUMS")).contains(new Folder(folder.path().resolve("former/hosts")).contents().values());
+			assertThat(folder.read("former/SHA256SUMS"))
+				.contains(new Folder(folder.path().resolve("former/hosts")).contents().values());
 		}
 	}
 
@@ -146,7 +148,8 @@ class PendingChangeTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { KEPT, START + ", keptHost: pg1}\nanswers: {derive: all, hosts: two, existing-data: same}" })
+	@ValueSource(
+			strings = { KEPT, START + ", keptHost: pg1}\nanswers: {derive: all, hosts: two, existing-data: same}" })
 	void theCommandsUseInterimUntilTheJoinHasFinished(String kind) throws IOException {
 		Folder folder = installed(kind);
 		folder.edit("5MB", "9MB");

@@ -44,7 +44,8 @@ public final class Changes {
 	 * A change in a folder whose kept server hasn't joined yet.
 	 * @param planned the final cluster that the interim files were generated for
 	 */
-	public static ClusterChange beforeJoin(Advisor advisor, ClusterPlan planned, Installed interim, ClusterPlan wanted) {
+	public static ClusterChange beforeJoin(Advisor advisor, ClusterPlan planned, Installed interim,
+			ClusterPlan wanted) {
 		SiteChange asked = new SiteChange(planned, wanted);
 		List<Message> refusals = Refusals.beforeJoin(asked);
 		if (!refusals.isEmpty()) {
@@ -59,7 +60,8 @@ public final class Changes {
 	 * @param records the folders to delete
 	 */
 	public static ClusterChange unconfirmed(ClusterChange nothing, ClusterPlan plan, String records) {
-		String way = plan.shape().platform().installed() ? "by-hand.unconfirmed-playbooks" : "by-hand.unconfirmed-script";
+		String way = plan.shape().platform().installed() ? "by-hand.unconfirmed-playbooks"
+				: "by-hand.unconfirmed-script";
 		return new ClusterChange(headline("unconfirmed", plan.inventory().cluster().value(), ""), nothing.inputs(),
 				List.of(), "none", 0, List.of(), List.of(), nothing.verdicts(), List.of(), List.of(),
 				List.of(Message.of("by-hand.unconfirmed", records), Message.of(way)), List.of(), "");
@@ -69,7 +71,8 @@ public final class Changes {
 	 * @param asked the clusters that the old and the new answers describe
 	 * @param next the cluster that the hosts will run after this change
 	 */
-	private static ClusterChange compare(Advisor advisor, SiteChange asked, Installed running, ClusterPlan next, boolean sameFolder) {
+	private static ClusterChange compare(Advisor advisor, SiteChange asked, Installed running, ClusterPlan next,
+			boolean sameFolder) {
 		Bundle bundle = Components.bundle(next, Map.of());
 		Installed files = Installed.of(next, bundle);
 		SiteChange change = new SiteChange(running.plan(), next);
@@ -89,19 +92,19 @@ public final class Changes {
 		Message headline = headline(procedure, inputs, running.plan().inventory().cluster().value());
 		Impact impact = new Impact(procedure, bundle, changed);
 		if (manual != null) {
-			return new ClusterChange(headline, inputs, settings.values(), manual.postgresql(),
-					0, List.of(), manual.clients(impact.clients()), verdicts(advisor, asked),
-					warnings(advisor, asked), List.of(), manual.byHand(), manual.commands(), manual.diff());
+			return new ClusterChange(headline, inputs, settings.values(), manual.postgresql(), 0, List.of(),
+					manual.clients(impact.clients()), verdicts(advisor, asked), warnings(advisor, asked), List.of(),
+					manual.byHand(), manual.commands(), manual.diff());
 		}
-		return new ClusterChange(headline, inputs, settings.values(), impact.postgresql(),
-				impact.switchovers(), impact.actions(), impact.clients(), verdicts(advisor, asked),
-				warnings(advisor, asked), List.of(), procedure.byHand(), procedure.commands(), "");
+		return new ClusterChange(headline, inputs, settings.values(), impact.postgresql(), impact.switchovers(),
+				impact.actions(), impact.clients(), verdicts(advisor, asked), warnings(advisor, asked), List.of(),
+				procedure.byHand(), procedure.commands(), "");
 	}
 
 	private static ClusterChange withoutWork(Advisor advisor, SiteChange asked, List<Message> refusals) {
 		String name = asked.then().inventory().cluster().value();
-		return new ClusterChange(headline(refusals.isEmpty() ? "nothing" : "refused", name, ""), inputs(advisor, asked), List.of(),
-				"none", 0, List.of(), List.of(), refusals.isEmpty() ? verdicts(advisor, asked) : List.of(),
+		return new ClusterChange(headline(refusals.isEmpty() ? "nothing" : "refused", name, ""), inputs(advisor, asked),
+				List.of(), "none", 0, List.of(), List.of(), refusals.isEmpty() ? verdicts(advisor, asked) : List.of(),
 				List.of(), refusals, List.of(), List.of(), "");
 	}
 

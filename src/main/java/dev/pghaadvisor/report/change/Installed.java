@@ -1,5 +1,6 @@
 package dev.pghaadvisor.report.change;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,8 +36,19 @@ public record Installed(ClusterPlan plan, String checksums, Map<String, String> 
 		return of(plan, Components.bundle(plan, Map.of()));
 	}
 
+	/** Today's text stands in for a file that was edited or wasn't kept. */
+	public static Installed recorded(ClusterPlan plan, String checksums, Map<String, String> kept) {
+		Map<String, String> hostFiles = new HashMap<>(Components.hostTexts(plan));
+		hostFiles.putAll(kept);
+		return new Installed(plan, checksums, hostFiles);
+	}
+
 	static Installed of(ClusterPlan plan, Bundle bundle) {
-		Map<String, String> hostFiles = bundle.files().values().stream().filter((file) -> file.path().startsWith("hosts/")).collect(Collectors.toMap(BundleFile::path, BundleFile::text));
+		Map<String, String> hostFiles = bundle.files()
+			.values()
+			.stream()
+			.filter((file) -> file.path().startsWith("hosts/"))
+			.collect(Collectors.toMap(BundleFile::path, BundleFile::text));
 		return new Installed(plan, bundle.file("SHA256SUMS").text(), hostFiles);
 	}
 

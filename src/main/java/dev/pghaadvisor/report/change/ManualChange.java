@@ -78,11 +78,9 @@ final class ManualChange {
 					.of(InventoryFields.S3_BUCKET, InventoryFields.S3_ENDPOINT, InventoryFields.EXTENSION_PACKAGES,
 							InventoryFields.PRELOAD_LIBRARIES, InventoryFields.LOGICAL_SLOTS)
 					.anyMatch(this::differs));
-		dangers.put("files",
-				this.files.keySet()
-					.stream()
-					.anyMatch((path) -> !RELOADED.matcher(FileChange.onHost(path)).matches()
-							|| !this.running.has(path)));
+		dangers.put("files", this.files.keySet()
+			.stream()
+			.anyMatch((path) -> !RELOADED.matcher(FileChange.onHost(path)).matches() || !this.running.has(path)));
 		return dangers.entrySet()
 			.stream()
 			.filter(Map.Entry::getValue)
@@ -105,7 +103,9 @@ final class ManualChange {
 			.toList();
 	}
 
-	/** Packages, certificates and firewalld rules can change although no host file does. */
+	/**
+	 * Packages, certificates and firewalld rules can change although no host file does.
+	 */
 	boolean goesBeyondFiles() {
 		return danger().isPresent() || !withOtherRules().isEmpty();
 	}
@@ -113,7 +113,8 @@ final class ManualChange {
 	List<Message> byHand() {
 		Optional<Message> danger = danger();
 		if (danger.isPresent()) {
-			return this.procedure.sameFolder() ? List.of(danger.get(), Message.of("by-hand.confirm")) : List.of(danger.get());
+			return this.procedure.sameFolder() ? List.of(danger.get(), Message.of("by-hand.confirm"))
+					: List.of(danger.get());
 		}
 		Map<String, Boolean> steps = new LinkedHashMap<>();
 		steps.put("chain", true);
@@ -123,10 +124,10 @@ final class ManualChange {
 		steps.put("new-host", !this.change.added().isEmpty());
 		steps.put("roles", differs(InventoryFields.DATABASE_ROLES));
 		return steps.entrySet()
-				.stream()
-				.filter(Map.Entry::getValue)
-				.map((step) -> Message.of("by-hand." + step.getKey()))
-				.toList();
+			.stream()
+			.filter(Map.Entry::getValue)
+			.map((step) -> Message.of("by-hand." + step.getKey()))
+			.toList();
 	}
 
 	List<String> commands() {
@@ -198,8 +199,8 @@ final class ManualChange {
 		return this.files.keySet().stream().flatMap((path) -> {
 			List<String> old = this.running.lines(path);
 			return UnifiedDiffUtils
-				.generateUnifiedDiff("old/" + path, "new/" + path, old,
-						DiffUtils.diff(old, this.wanted.lines(path)), CONTEXT)
+				.generateUnifiedDiff("old/" + path, "new/" + path, old, DiffUtils.diff(old, this.wanted.lines(path)),
+						CONTEXT)
 				.stream();
 		}).collect(Collectors.joining("\n"));
 	}

@@ -44,7 +44,8 @@ record Procedure(SiteChange change, SettingChanges settings, boolean sameFolder)
 	}
 
 	List<String> commands() {
-		return beforeJoin() ? inOwnFolder().stream().map((command) -> in(KeptServer.FOLDER, command)).toList() : inOwnFolder();
+		return beforeJoin() ? inOwnFolder().stream().map((command) -> in(KeptServer.FOLDER, command)).toList()
+				: inOwnFolder();
 	}
 
 	private List<String> inOwnFolder() {

@@ -20,19 +20,23 @@ public record KeptChoice(HostSheet sheet) {
 
 	static final String FIELD = InventoryFields.KEPT_HOST.id();
 
-	/** The rows' names when the page was shown, because the user can rename a row later. */
+	/**
+	 * The rows' names when the page was shown, because the user can rename a row later.
+	 */
 	static final String SHOWN = "keptChoices";
 
 	/** The hosts that can be an existing server. */
 	public List<Option> options() {
-		return rows().filter((row) -> this.sheet.first().rows().get(row).roles().containsAll(Set.of(Role.POSTGRESQL, Role.ETCD)))
+		return rows()
+			.filter((row) -> this.sheet.first().rows().get(row).roles().containsAll(Set.of(Role.POSTGRESQL, Role.ETCD)))
 			.mapToObj((row) -> new Option(row, name(row), Printable.seen(address(row)), row == chosenRow()))
 			.toList();
 	}
 
 	/** A loaded cluster without a kept server has already answered. */
 	public boolean none() {
-		return this.sheet.text(FIELD).isBlank() && (this.sheet.typed().containsKey(FIELD) || Built.isIn(this.sheet.typed()));
+		return this.sheet.text(FIELD).isBlank()
+				&& (this.sheet.typed().containsKey(FIELD) || Built.isIn(this.sheet.typed()));
 	}
 
 	public String names() {
@@ -46,7 +50,9 @@ public record KeptChoice(HostSheet sheet) {
 
 	/** Returns -1 if no row is chosen. */
 	private int chosenRow() {
-		return rows().filter((row) -> name(row).equalsIgnoreCase(this.sheet.text(FIELD).strip())).findFirst().orElse(-1);
+		return rows().filter((row) -> name(row).equalsIgnoreCase(this.sheet.text(FIELD).strip()))
+			.findFirst()
+			.orElse(-1);
 	}
 
 	/**

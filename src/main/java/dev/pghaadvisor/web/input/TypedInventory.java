@@ -40,7 +40,8 @@ public final class TypedInventory {
 		.compile("hosts\\[([0-9]{1,4})\\][.](" + String.join("|", HOST_FIELDS) + ")");
 
 	private static final List<String> BESIDE_FIELDS = List.of(PastedHosts.FIELD, "madeFor", "madeBy", "purpose",
-			"addresses", HostSheet.ROWS, HostSheet.LATER, "hostsSuggested", "standbySuggested", "sshUser", "sshPort", KeptChoice.SHOWN);
+			"addresses", HostSheet.ROWS, HostSheet.LATER, "hostsSuggested", "standbySuggested", "sshUser", "sshPort",
+			KeptChoice.SHOWN);
 
 	private TypedInventory() {
 	}

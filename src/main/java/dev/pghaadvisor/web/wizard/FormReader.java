@@ -71,7 +71,8 @@ final class FormReader {
 	}
 
 	FormField field(String name, InventoryField<?> field, String value, String sample) {
-		boolean required = REQUIRED.containsKey(name) || field == InventoryFields.HOST_ADDRESS || field == InventoryFields.KEPT_HOST;
+		boolean required = REQUIRED.containsKey(name) || field == InventoryFields.HOST_ADDRESS
+				|| field == InventoryFields.KEPT_HOST;
 		boolean missing = required && value.isBlank();
 		String error = take(name).stream()
 			.filter((one) -> !missing || this.urgent.test(one))

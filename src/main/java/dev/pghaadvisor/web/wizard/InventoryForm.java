@@ -55,11 +55,10 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 			"SCHEDULE");
 
 	/** The sections that a field's name decides, instead of its group. */
-	private static final Map<String, String> SECTIONS = Map.of("applicationCidrs", "APPLICATIONS",
-			"vip|interface", "VIP", "standbyVip", "STANDBY_VIP", "standbyHosts", "STANDBY_LINES",
-			"backupHost(Name|Address)", "BACKUP_HOST", "backupHostSsh.*", "BACKUP_SSH", "s3.*", "S3",
-			"backup(Time|Retention|Link).*", "SCHEDULE", "cluster|database|applicationUser", "NAMES",
-			"databaseMemoryGb", "SIZES");
+	private static final Map<String, String> SECTIONS = Map.of("applicationCidrs", "APPLICATIONS", "vip|interface",
+			"VIP", "standbyVip", "STANDBY_VIP", "standbyHosts", "STANDBY_LINES", "backupHost(Name|Address)",
+			"BACKUP_HOST", "backupHostSsh.*", "BACKUP_SSH", "s3.*", "S3", "backup(Time|Retention|Link).*", "SCHEDULE",
+			"cluster|database|applicationUser", "NAMES", "databaseMemoryGb", "SIZES");
 
 	static InventoryForm of(ClusterPlan plan, HostSheet sheet, List<InputError> errors, Predicate<InputError> urgent) {
 		MultiValueMap<String, String> typed = sheet.typed();

@@ -230,8 +230,8 @@ final class ScriptedCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Runs the command line's bundle in one of the admin's folders, and leaves its output in
-	 * ~/preview.
+	 * Runs the command line's bundle in one of the admin's folders, and leaves its output
+	 * in ~/preview.
 	 */
 	private void update(String folder) {
 		String said = this.servers.enclosure()

@@ -55,14 +55,9 @@ backup_certificate() {
 	names=
 	for address; do
 		names="$names,DNS:$address,IP:$address"
-		openssl x509 -in "$file" -noout -checkip "$address" 2>/dev/null | grep -q ' does match ' || rm -f "$file"
+		valid_for "$file" "IP:$address" || rm -f "$file"
 	done
-	[ ! -e "$file" ] || return 0
-	openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out "$file.new"
-	signed=$(printf '[req]\ndistinguished_name = none\n[none]\n' |
-		openssl req -config /dev/stdin -x509 -new -key "$file.new" -sha256 -days 3650 -subj "/CN=$name" -addext "subjectAltName=DNS:$name$names")
-	echo "$signed" >>"$file.new"
-	mv "$file.new" "$file"
+	[ -e "$file" ] || self_signed "$file" "/CN=$name" "subjectAltName=DNS:$name$names"
 }
 
 # backup_host HOST OWN TRUSTED

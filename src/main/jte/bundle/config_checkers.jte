@@ -8,6 +8,11 @@ ${Cluster.indented(cluster.ofFirstHost("patroni/validation"))}
 
 # Checks the copy of a file with its program's own checker. PgBouncer, systemd and sysctl have none for a single file.
 run_checker() {
+	@if(cluster.hosts().stream().anyMatch((host) -> host.view().detectsInterface()))
+	# Keepalived's checker needs the interface's name.
+	detect=$folder/usr/local/sbin/pg-ha-interface
+	[ "$1" != /etc/keepalived/keepalived.conf ] || [ ! -e "$detect" ] || sh "$detect"
+	@endif
 	case $1 in
 	${cluster.platform().paths().patroni()}) check_patroni "$folder$1" ;;
 	@if(!cluster.direct())

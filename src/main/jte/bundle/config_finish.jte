@@ -7,6 +7,10 @@ await patroni role
 @if(view.addOns().pooled())
 # The leader creates PgBouncer's role.
 ${replica}await patroni timeout 60 su - postgres -c 'psql -p 5432 -XAtc "\dn pooler_auth" | grep -q . || psql -p 5432 -X -v ON_ERROR_STOP=1 -f /etc/patroni/pooler.sql'
+@if(view.platform().enterpriseLinux())
+# Records the role that PgBouncer starts with.
+systemctl -q is-active pgbouncer || systemctl start pg-ha-pooler.service
+@endif
 systemctl enable --now pgbouncer pg-ha-pooler.path
 @endif
 @endif

@@ -47,7 +47,10 @@ ${Cluster.indented(cluster.ofFirstHost("host/distribution"))}
 @if(cluster.keepalived())
 @template.keepalived.probe(host = cluster.hosts().get(0))
 @endif
+@template.host.clock()
 check_host() {
+${Cluster.indented(cluster.ofFirstHost("host/source_address"))}
+	check_clock "$(start_dates "$folder")"
 ${cluster.byHost("config_check")}
 }
 

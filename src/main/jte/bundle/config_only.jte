@@ -38,7 +38,7 @@ ${"\n"}PG HA Advisor ${dev.pghaadvisor.text.Release.NAME} generated these files.
 Save the bucket's access key ID as `secrets/s3-key`, and its secret key as `secrets/s3-secret`.
 
 @endif
-Create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/`, and keep that folder private. Then copy the script and each host's folder to that host.
+Create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/`, and keep that folder private. Then copy the script and each host's folder to that host. `prepare.sh` works with LibreSSL, but no Mac has run it.
 
 On your machine:
 
@@ -51,9 +51,9 @@ ${cluster.ssh().copy(host.name())}
 
 ## 2. Install
 
-The hosts must be new, with no PostgreSQL or etcd data. The settings assume **${cluster.plan().inventory().databaseMemoryGb()} GB of RAM** per database host${cluster.keepalived() ? ", and the interface " + cluster.interfaces() : ""}. `install.sh` checks that, the host's system and its ports before it changes anything.
+The hosts must be new, with no PostgreSQL or etcd data. The settings assume **${cluster.plan().inventory().databaseMemoryGb()} GB of RAM** per database host${cluster.keepalived() ? ". The VIP uses " + cluster.interfaces() : ""}. `install.sh` checks that, the host's system and its ports before it changes anything.${cluster.addOns().backupHost() ? " The database hosts and the backup host all need the same pgBackRest version." : ""}
 
-The database and its WAL share `${el ? "/var/lib/pgsql" : "/var/lib/postgresql"}`, so give that file system the space that the report lists for both.${cluster.plan().shape().backupsOnWitness() ? " The backup host also runs etcd, so first mount a separate disk there at `/var/lib/pgbackrest`." : ""}${cluster.addOns().backupHost() ? " The database hosts and the backup host all need the same pgBackRest version." : ""}
+@template.bundle.disks(cluster = cluster)
 
 @template.bundle.config_repositories(cluster = cluster)
 
@@ -129,7 +129,7 @@ Once the replicas stream again and have caught up, return to strict mode:
 ## What is left to you
 
 @if(cluster.addOns().backedUp())
-- Watch the backups with `pgbackrest info`, and practise a [restore](https://pgbackrest.org/user-guide${el ? "-rhel" : ""}.html#restore) on a spare host. Without `secrets/backup-passphrase`, nobody can restore them.
+- Watch the backups with `su - postgres -c 'pgbackrest info'`, and practise a [restore](https://pgbackrest.org/user-guide${el ? "-rhel" : ""}.html#restore) on a spare host. Without `secrets/backup-passphrase`, nobody can restore them.
 - If `${dev.pghaadvisor.component.addon.Backups.STATE}/gap` appears, WAL was dropped to keep the disk from filling. Fix the repository, take a backup and delete that file.
 @else
 - Set up backups.${cluster.single() ? "" : " Mistakes are replicated immediately."}

@@ -28,6 +28,8 @@ ${lines}
 - **Your machine** has the unpacked bundle, a shell, `openssl`, and `ansible-playbook` from `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later (tested with ${cluster.platform().testedAnsible()}).${cluster.platform().supportedAnsible().equals(cluster.platform().oldestAnsible(cluster.tls())) ? "" : " Official support for the Python version in " + cluster.platform().title() + " starts with Ansible " + cluster.platform().supportedAnsible() + ". If your system has an older version, `pipx install ansible-core` installs a newer one."} To test the connection, install `psql` (package `postgresql-client`).
 - **SSH access** to every host as root, or as a user with sudo. Log in to each host once to accept its host key. If you don't log in as root, add `-u USER -b -K` to every `ansible-playbook` command below. If you log in as root from a local account with another name, add `-u root`.
 
+@template.bundle.disks(cluster = cluster)
+
 ## 1. Create the passwords${cluster.tls() ? " and certificates" : ""}
 
 @if(cluster.addOns().s3())
@@ -42,7 +44,7 @@ The script creates the secrets on your machine, in `secrets/`, and copies them i
 
 - **Newer bundle for the same cluster:** run `sh prepare.sh --from OLD_DIR` in its folder to reuse the existing secrets. To replace the passwords of a running cluster, see [Change the passwords](OPERATIONS.md#change-the-passwords).
 ${cluster.tls() ? "- **Your own CA, or certificates signed elsewhere:** add `--ca DIR` or `--csr` the first time. See [Use your own CA](OPERATIONS.md#use-your-own-ca) and [Use certificates signed elsewhere](OPERATIONS.md#use-certificates-signed-elsewhere).\n" : ""}
-The script was tested with dash and busybox on Linux, not on macOS.
+The script was tested on Linux with OpenSSL, LibreSSL and BusyBox's tools. No Mac has run it.
 ${cluster.captured("prepare")}
 ## 2. Install and start
 

@@ -8,6 +8,7 @@
 @template.bundle.installed_row(cluster = cluster, names = "hactl pg-ha-etcdctl pg-ha-cluster", reason = "Commands for you: `patronictl` and `etcdctl` with this cluster's login, and a health check")<%--
 --%>@template.bundle.installed_row(cluster = cluster, names = "firewall.nft pg-ha-firewall pg-ha-guarded", reason = "Restricts the cluster's ports, and keeps services from starting without these rules")<%--
 --%>@template.bundle.installed_row(cluster = cluster, names = "pg-ha-etcd-yield", reason = "A timer keeps etcd's leader off PostgreSQL's leader, which shortens a failover")<%--
+--%>@template.bundle.installed_row(cluster = cluster, names = "pg-ha-interface", reason = "Tells Keepalived which interface has the host's address")<%--
 --%>@template.bundle.installed_row(cluster = cluster, names = "pg-ha-keep-vip", reason = "Keeps systemd-networkd from removing the VIP when it restarts")<%--
 --%>@template.bundle.installed_row(cluster = cluster, names = "pg-ha-vip-ready", reason = "Checks that this host's Keepalived can take the VIP")<%--
 --%>@template.bundle.installed_row(cluster = cluster, names = "pg-ha-divergence", reason = "A timer has Patroni rewind a replica that is stuck after a failover")<%--

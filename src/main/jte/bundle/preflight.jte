@@ -1,7 +1,6 @@
 @import dev.pghaadvisor.bundle.Snippet
 @import dev.pghaadvisor.bundle.PlacedFile
 @import dev.pghaadvisor.bundle.HostFiles
-@import dev.pghaadvisor.plan.shape.Role
 @param HostFiles host
 #!/bin/sh
 # Checks that these files match this host and lists all problems before anything is changed. install.sh and site.yml
@@ -33,18 +32,18 @@ refuse_if_any
 ${host.render("host/addresses")}
 if ! ip -4 -o addr show | grep -qF ' ${host.address()}/'; then
 	complain "this host does not have the address ${host.address()}, only $addresses. Enter the correct address in the advisor and regenerate the files, or run this script on the right host"
-@if(!host.view().others(Role.POSTGRESQL).isEmpty())
 else
-	own=$(ip -4 route get ${host.view().others(Role.POSTGRESQL).get(0).address()} 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')
-	[ -z "$own" ] || [ "$own" = ${host.address()} ] ||
-		complain "this host connects to the other hosts from $own, but they only accept ${host.address()}. Make that address the first one on its interface"
-@endif
+	address=${host.address()}
+${dev.pghaadvisor.bundle.Cluster.indented(host.render("host/source_address"))}
 fi
 
 # If /etc/pg-ha doesn't exist yet, any files at the cluster's paths belong to another installation.
 # Unmodified package files are the exception.
 claim=/etc/pg-ha
-record="cluster ${host.view().cluster()}, ${host.view().plan().shape().design().id()} design${host.view().tls() ? ", TLS" : ""}@if(host.view().keepalived()), VIP ${host.view().vip()}/${host.view().vipPrefix()} on ${host.view().networkInterface()}, router ${host.view().plan().inventory().virtualRouterId()}@endif"
+@if(host.view().keepalived())
+@template.keepalived.interface_name(host = host.view(), address = host.address())
+@endif
+record="cluster ${host.view().cluster()}, ${host.view().plan().shape().design().id()} design${host.view().tls() ? ", TLS" : ""}@if(host.view().keepalived()), VIP ${host.view().vip()}/${host.view().vipPrefix()} on ${host.view().detectsInterface() ? "$interface" : host.view().networkInterface()}, router ${host.view().plan().inventory().virtualRouterId()}@endif"
 known=$(cat "$claim/claim" 2>/dev/null || true)
 # The first release didn't write a claim file. That release had no TLS, and the other values can be
 # read from its files.
@@ -56,6 +55,10 @@ if [ -d "$claim" ] && [ ! -e "$claim/claim" ]; then
 		$2 == "dev" { vip = $1 " on " $3 }
 		END { if (vip) print ", VIP " vip ", router " router }' /etc/keepalived/keepalived.conf 2>/dev/null || true)"
 fi
+@if(host.view().detectsInterface())
+# An upgrade or a new network card can rename the interface.
+known=$(echo "$known" | sed "s/ on [^ ]*, router/ on $interface, router/")
+@endif
 shipped() {
 	@raw
 	sum=$(dpkg-query -W -f='${Conffiles}\n' 2>/dev/null | awk -v path="$1" '$1 == path { print $2; exit }')
@@ -68,9 +71,17 @@ if [ ! -d "$claim" ]; then
 		${file.path()} \
 		@endfor
 		; do
-		[ ! -e "$file" ] || shipped "$file" || complain "$file belongs to another installation: move it elsewhere, or use another host"
+		remedy="move it elsewhere, or use another host"
+		@if(host.view().addOns().monitoring())
+		case $file in *-exporter*) remedy="$remedy. To keep your own exporter, regenerate the files with monitoring: none" ;; esac
+		@endif
+		[ ! -e "$file" ] || shipped "$file" || complain "$file belongs to another installation: $remedy"
 	done
 fi
+@template.host.disks(host = host.view(), installed = "[ -d \"$claim\" ]")
+@template.host.clock()
+# site.yml passes the dates, because it hasn't copied the certificates yet.
+check_clock "@raw${4:-$(start_dates "$(dirname "$0")")}@endraw"
 @for(String lines : host.each(Snippet.PREFLIGHT))
 
 

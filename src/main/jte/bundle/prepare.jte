@@ -18,8 +18,8 @@
 #   sh prepare.sh --renew              renew all certificates. ${playbooks ? "renew.yml runs this and installs them on the hosts" : "Then install them on the hosts"}
 #   sh prepare.sh --new-ca             first of three steps to replace the CAs, followed by --use-ca and --drop-ca. ${playbooks ? "renew.yml runs all three" : "Install the files after each"}
 @endif
-# This script never changes a file that came with the bundle. Requires sh, openssl and sha256sum. Tested with
-# dash and busybox on Linux, not on macOS.
+# This script never changes a file that came with the bundle. It needs OpenSSL or LibreSSL, and sha256sum or shasum.
+# Tested on Linux, also with LibreSSL and BusyBox's tools. No Mac has run it.
 @if(cluster.plan().shape().single())
 # shellcheck disable=SC2043 # The loops over the database hosts run once.
 @endif
@@ -68,10 +68,19 @@ case $verb in
 esac
 cd "$(dirname "$0")"
 
+for tool in openssl awk cmp find grep sed; do
+	command -v $tool >/dev/null 2>&1 || die "$tool is not installed: install it, and run prepare.sh again"
+done
+sha256=sha256sum
+command -v sha256sum >/dev/null 2>&1 || sha256="shasum -a 256"
+$sha256 </dev/null >/dev/null 2>&1 || die "neither sha256sum nor shasum is installed: install coreutils, and run prepare.sh again"
+@if(cluster.tls() || cluster.addOns().backupHost())
+@template.tls.functions()
+@endif
+${""}
 # Verify checksums only when creating secrets, so that edited files don't block a renewal.
-[ -n "$verb" ] || sha256sum -c SHA256SUMS >/dev/null 2>&1 ||
-	die "a shipped file was changed or is missing: run sha256sum -c SHA256SUMS to find it. If it is answers.yaml, run the advisor's bundle command in this folder. Otherwise unpack the file again, and edit it only after running prepare.sh"
-command -v openssl >/dev/null 2>&1 || die "openssl is not installed"
+[ -n "$verb" ] || $sha256 -c SHA256SUMS >/dev/null 2>&1 ||
+	die "a shipped file was changed or is missing: run $sha256 -c SHA256SUMS to find it. If it is answers.yaml, run the advisor's bundle command in this folder. Otherwise unpack the file again, and edit it only after running prepare.sh"
 [ -z "$(find . -prune -perm -0002)" ] ||
 	die "this folder is world-writable, so ${playbooks ? "Ansible would ignore its ansible.cfg" : "others could replace its secrets"}: move the folder to your home directory"
 
@@ -90,7 +99,7 @@ if [ -n "$old" ]; then
 	done
 	[ -z "$(find "$old/secrets" -maxdepth 1 -name '*.key')" ] || die "$old is waiting for signed certificates: finish sh prepare.sh --csr there first"
 	[ "$old" != "$(pwd)" ] || die "--from needs the folder of the bundle that you installed, not this one"
-	edited=$(cd "$old" && LC_ALL=C sha256sum -c SHA256SUMS 2>/dev/null | sed -n '/^answers.yaml:/d; s/^\(.*\): FAILED$/  \1/p')
+	edited=$(cd "$old" && LC_ALL=C $sha256 -c SHA256SUMS 2>/dev/null | sed -n '/^answers.yaml:/d; s/^\(.*\): FAILED$/  \1/p')
 	[ -z "$edited" ] || printf '%s\n' "prepare.sh: note: these files in $old were edited by hand:" "$edited" \
 		"This bundle doesn't have those edits. To keep settings and pg_hba lines, add them to answers.yaml as postgresqlSettings and pgHba, and generate the bundle again." >&2
 	@if(playbooks)
@@ -196,7 +205,7 @@ if [ "$verb" = --rotate ]; then
 	exit
 elif [ "$verb" = --take ]; then
 	# rotate.yml uses the checksum of the old passwords to recognise a member that was down.
-	{ cat secrets/former 2>/dev/null || :; sha256sum hosts/*/etc/patroni_env.conf | cut -d' ' -f1; } | sort -u >secrets/former.new
+	{ cat secrets/former 2>/dev/null || :; $sha256 hosts/*/etc/patroni_env.conf | cut -d' ' -f1; } | sort -u >secrets/former.new
 	mv secrets/former.new secrets/former
 	for name in ${cluster.secretNames()}; do
 		# To cancel, rotate.yml applies the old passwords as if they were new.

@@ -60,7 +60,7 @@
 
 If the cluster already runs, [change it](OPERATIONS.md#change-settings) instead.
 
-@for(var warning : Packages.warnings(cluster.platform()))**${warning.message()}** @endforYou need ${cluster.platform().title()} on every host, and `openssl` and `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later on your machine. Check the [requirements](INSTALL.md#before-you-start) first, because you can't change the locale later.
+@for(var warning : Packages.warnings(cluster.platform()))**${warning.message()}** @endforYou need ${cluster.platform().title()} on every host, and `openssl` and `ansible-core` ${cluster.platform().oldestAnsible(cluster.tls())} or later on your machine. Check the [requirements](INSTALL.md#before-you-start) first, because you can't change the locale later. They also list the disks to mount@for(var disk : cluster.disks().keySet())${disk.separate() ? ", with a separate one at `" + disk.folder() + "`" : ""}@endfor.
 
 Run the commands from this folder. ${cluster.hosts().stream().allMatch((host) -> cluster.ssh().user(host.name()) != null) ? "The playbooks log in as the SSH users in `inventory.yml`. Add `-K` if sudo needs a password." : "The playbooks log in over SSH, so add `-u root`, or `-u USER -b -K` for sudo."} All times are estimates.
 
@@ -72,7 +72,7 @@ Run the commands from this folder. ${cluster.hosts().stream().allMatch((host) ->
 @template.bundle.etcd_credentials(cluster = cluster)
 
 @endif
-Create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/` (a few seconds). Keep this folder private.
+Create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/` (a few seconds). Keep this folder private. The script works with LibreSSL, but no Mac has run it.
 
     sh prepare.sh
 

@@ -9,8 +9,12 @@ for port in ${host.guardedPorts().replace(",", "")}; do
 	@if(host.postgresql())
 	[ "$port" != ${Ports.POSTGRESQL} ] || continue
 	@endif
+	remedy="stop that program, or use another host"
+	@if(host.addOns().monitoring())
+	case $port in ${Ports.NODE_EXPORTER} | ${Ports.POSTGRES_EXPORTER}) remedy="$remedy. To keep your own exporter, regenerate the files with monitoring: none" ;; esac
+	@endif
 	case $listener in
 	"" | etcd | patroni | haproxy | keepalived${host.addOns().pooled() ? " | pgbouncer" : ""}${host.addOns().monitoring() ? " | prometheus-*" : ""}) ;;
-	*) complain "port $port is used by $listener: stop that program, or use another host" ;;
+	*) complain "port $port is used by $listener: $remedy" ;;
 	esac
 done

@@ -1,6 +1,6 @@
 @param dev.pghaadvisor.bundle.HostView host
 #!/bin/sh
-# Tells systemd-networkd to leave the VIP on ${host.networkInterface()}. Otherwise networkd removes every address that it didn't add
+# Tells systemd-networkd to leave the VIP in place. Otherwise networkd removes every address that it didn't add
 # whenever it restarts, and open sessions are lost (systemd.network(5), KeepConfiguration; acassen/keepalived#1385).
 #   pg-ha-keep-vip          adds the setting if networkd manages the interface. Prints what it did
 #   pg-ha-keep-vip check    fails if the setting is needed and missing
@@ -8,8 +8,9 @@ set -eu
 umask 022
 
 systemctl is-active --quiet systemd-networkd.service || exit 0
+@template.keepalived.interface_name(host = host, address = host.address())
 # A drop-in needs the name of the interface's file, which netplan or the administrator chose.
-network=$(networkctl status --full --lines=0 ${host.networkInterface()} | sed -n 's,^ *Network File: /,/,p')
+network=$(networkctl status --full --lines=0 "$interface" | sed -n 's,^ *Network File: /,/,p')
 [ -n "$network" ] || exit 0
 setting=/etc/systemd/network/$(basename "$network").d/60-pg-ha.conf
 ! grep -Eqs '^KeepConfiguration=(static|yes|true)$' "$network" "$setting" || exit 0

@@ -49,7 +49,15 @@ vrrp_instance postgresql {
     # priority among the other hosts.
     timer_expired_backup ${highestOther}
     @endif
+    @if(host.detectsInterface())
+    # Before each start, pg-ha-interface writes the name of the interface with ${host.address()} into the included file
+    # (keepalived.conf(5), Parameter substitution). If you don't install that script, replace eth0 with the name.
+    $interface=eth0
+    include /etc/keepalived/interface*.conf
+    interface $interface
+    @else
     interface ${host.networkInterface()}
+    @endif
     virtual_router_id ${host.plan().inventory().virtualRouterId()}
     priority ${priority}
     advert_int ${host.decimal(host.plan().keepalived().advertInterval())}
@@ -64,7 +72,7 @@ vrrp_instance postgresql {
         @endif
     }
     virtual_ipaddress {
-        ${host.vipWithPrefix()} dev ${host.networkInterface()}
+        ${host.vipWithPrefix()}${host.detectsInterface() ? "" : " dev " + host.networkInterface()}
     }
     track_script {
         ${check}

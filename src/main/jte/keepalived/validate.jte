@@ -1,9 +1,17 @@
+@param dev.pghaadvisor.bundle.HostView host
 #!/bin/sh
-# pg-ha-keepalived-check FILE: validates a Keepalived configuration file before use. The check uses a copy with root
-# as the script user. This version of Keepalived kills itself with SIGTERM if the file specifies any other user.
+# pg-ha-keepalived-check FILE: validates a Keepalived configuration file before use.
 set -eu
 
+@if(host.detectsInterface())
+/usr/local/sbin/pg-ha-interface
+@endif
+@if(host.platform().keepalivedChecksScriptsOfOthers())
+/usr/sbin/keepalived -t -f "$1"
+@else
+# This version's checker kills itself with SIGTERM unless the script user is root.
 copy=$(mktemp)
 trap 'rm -f "$copy"' EXIT
 sed 's/script_user nobody nogroup/script_user root/' "$1" >"$copy"
 /usr/sbin/keepalived -t -f "$copy"
+@endif

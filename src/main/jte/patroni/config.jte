@@ -200,6 +200,10 @@ postgresql:
   @endif
   parameters:
     unix_socket_directories: /var/run/postgresql
+    @if(host.platform().enterpriseLinux() && host.plan().inventory().ownSettings().stream().noneMatch((own) -> own.name().matches("logging_collector|log_(destination|directory|filename)")))
+    # PGDG's RPM turns this on, which sends PostgreSQL's errors to the data directory instead of journalctl -u patroni.
+    logging_collector: "off"
+    @endif
     @if(Reporting.isOn(host))
     # Pause replay instead of cancelling reporting queries. WAL accumulates on this host during the pause, but
     # the leader's tables don't bloat.

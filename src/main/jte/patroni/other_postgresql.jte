@@ -40,8 +40,11 @@ other_postgresql() {
 	done
 	find -L /var/lib/postgresql /var/lib/pgsql -maxdepth 3 -name PG_VERSION ! -path '${host.postgresDataDir()}/*' \
 		-printf "%h contains data: $instead. If you don't need the data, delete that folder\n" 2>/dev/null || true
-	[ -z "$(ls -A ${host.postgresDataDir()} 2>/dev/null)" ] ||
+	if [ -n "$(find ${host.postgresDataDir()}/ -mindepth 1 -maxdepth 1 ! -name lost+found 2>/dev/null)" ]; then
 		echo "${host.postgresDataDir()} contains data from an earlier cluster: delete it, or use another host if you might need it"
+	elif [ -e ${host.postgresDataDir()}/lost+found ] || mountpoint -q ${host.postgresDataDir()}; then
+		echo "${host.postgresDataDir()} is the top folder of a disk, but Patroni must be able to create and rename it: mount that disk at ${home} instead"
+	fi
 }
 # One server can match several checks, and the first one names it best.
 other=$(other_postgresql | sed -n 1p)

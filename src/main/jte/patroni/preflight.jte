@@ -78,4 +78,5 @@ if [ "$(sysctl -n vm.overcommit_memory 2>/dev/null)" = 2 ] &&
 fi
 
 @template.patroni.hardware(host = host)
+@template.patroni.account(host = host.view())
 @endif

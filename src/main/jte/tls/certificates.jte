@@ -46,6 +46,7 @@ look() {
 	for purpose in sslserver sslclient; do
 		answer=$(openssl verify -x509_strict -purpose "$purpose" -untrusted "$file" -CAfile "$authority" "$file" 2>&1) || {
 			complain "$file: $(echo "$answer" | sed -n 's/^error [0-9]* at [0-9]* depth lookup: //p' | head -n 1)"
+			case $answer in *"not yet valid"* | *expired*) complain "check this host's clock, which says $(date -u '+%F %R') UTC" ;; esac
 			break
 		}
 	done

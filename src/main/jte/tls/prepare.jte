@@ -60,22 +60,15 @@ new_authority() {
 		mv "$1.new" "$1"
 		return
 	fi
-	openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out "$1.new"
-	# Use an empty configuration, because OpenSSL 1.1.1 would add the CA extensions from its openssl.cnf to those given
-	# here.
-	printf '[req]\ndistinguished_name = none\n[none]\n' | openssl req -config /dev/stdin -x509 -new -key "$1.new" -sha256 -days 3650 -subj "/O=${cluster.name()}/CN=$2 $(openssl rand -hex 4)" \
-		-addext basicConstraints=critical,CA:TRUE,pathlen:0 -addext keyUsage=critical,keyCertSign,cRLSign \
-		-addext subjectKeyIdentifier=hash -out "$1.certificate"
-	cat "$1.certificate" >>"$1.new"
-	rm "$1.certificate"
-	mv "$1.new" "$1"
+	self_signed "$1" "/O=${cluster.name()}/CN=$2 $(openssl rand -hex 4)" \
+		basicConstraints=critical,CA:TRUE,pathlen:0 keyUsage=critical,keyCertSign,cRLSign
 }
 
 # signed_all NAME FILES: succeeds if the current CA signed every certificate.
 signed_all() {
-	openssl x509 -in "secrets/$1.pem" -out "secrets/$1.now"
+	{ issuers_of "secrets/$1.pem"; root_of "secrets/$1.pem"; } >"secrets/$1.now"
 	for file in hosts/*${TlsFiles.FOLDER}/"$2"; do
-		openssl verify -partial_chain -CAfile "secrets/$1.now" "$file" >/dev/null 2>&1 || return 1
+		openssl verify -CAfile "secrets/$1.now" "$file" >/dev/null 2>&1 || return 1
 	done
 	rm "secrets/$1.now"
 }
@@ -124,13 +117,7 @@ fits() {
 	done
 	refused="it is not valid for all of $3"
 	for name in $(echo "$3" | tr , ' '); do
-		case $name in
-		IP:*) question=-checkip ;;
-		*) question=-checkhost ;;
-		esac
-		@raw
-		openssl x509 -in "$1" -noout "$question" "${name#*:}" | grep -q ' does match ' || return 1
-		@endraw
+		valid_for "$1" "$name" || return 1
 	done
 }
 
@@ -140,7 +127,7 @@ request() {
 	mkdir -p requests
 	key=secrets/$1.key
 	signed=requests/$1.crt
-	[ -e "$key" ] || { openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out "$key.new" && mv "$key.new" "$key"; }
+	[ -e "$key" ] || { new_key "$key.new" && mv "$key.new" "$key"; }
 	if [ ! -e "$signed" ] || [ ! -e secrets/ca.crt ]; then
 		openssl req -new -key "$key" -subj "/O=${cluster.name()}/CN=$1" -addext "subjectAltName=$3" \
 			-addext keyUsage=critical,digitalSignature -addext extendedKeyUsage=serverAuth,clientAuth -out "requests/$1.csr"
@@ -157,11 +144,11 @@ request() {
 }
 
 # moment FILE -startdate|-enddate: prints a certificate's start or expiry date in the format that "openssl ca"
-# expects.
+# expects. Years before 2050 must have two digits (RFC 5280), and LibreSSL doesn't shorten them.
 moment() {
 	openssl x509 -in "$1" -noout "$2" | awk -F '[= :]+' '{
 		month = (index("JanFebMarAprMayJunJulAugSepOctNovDec", $2) + 2) / 3
-		printf "%04d%02d%02d%02d%02d%02dZ", $7, month, $3, $4, $5, $6 }'
+		printf "%02d%02d%02d%02d%02d%02dZ", ($7 < 2050 ? $7 % 100 : $7), month, $3, $4, $5, $6 }'
 }
 
 # made_here AUTHORITY: succeeds if prepare.sh created the CA. Certificates from such a CA last as long as the CA
@@ -179,34 +166,6 @@ made_here() {
 # limited certificates to 13 months.
 lasts() {
 	! made_here "$2" || [ "$(moment "$1" -enddate)" = "$(moment "secrets/$2.pem" -enddate)" ]
-}
-
-# sign FILE AUTHORITY TERMS...: signs FILE.request with FILE.extensions.
-sign() {
-	file=$1
-	authority=secrets/$2.pem
-	shift 2
-	rm -rf "$file.signing"
-	mkdir "$file.signing"
-	: >"$file.signing/index"
-	openssl rand -hex 16 >"$file.signing/serial"
-	cat >"$file.signing/config" <<-CONFIG
-		[ca]
-		default_ca = one
-		[one]
-		database = $file.signing/index
-		serial = $file.signing/serial
-		new_certs_dir = $file.signing
-		default_md = sha256
-		policy = any
-		[any]
-		organizationName = supplied
-		commonName = supplied
-	CONFIG
-	openssl ca -batch -notext -config "$file.signing/config" -cert "$authority" -keyfile "$authority" "$@" -in "$file.request" \
-		-extfile "$file.extensions" -out "$file.signed" 2>"$file.errors" || die "$(cat "$file.errors")"
-	cat "$file.signed" >>"$file.new"
-	rm -r "$file.signing" "$file.signed" "$file.errors"
 }
 
 # ours FILE: succeeds if the CA in this folder signed the certificate.
@@ -238,19 +197,16 @@ certificate() {
 	--renew | --*ca) ;;
 	*) [ ! -e "$file" ] || ! fits "$file" "$3" "$4" || ! lasts "$file" "$3" || return 0 ;;
 	esac
-	openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out "$file.new"
+	new_key "$file.new"
 	openssl req -new -key "$file.new" -subj "/O=${cluster.name()}/CN=$1" -out "$file.request"
 	printf '%s\n' basicConstraints=critical,CA:FALSE keyUsage=critical,digitalSignature extendedKeyUsage=serverAuth,clientAuth \
 		subjectKeyIdentifier=hash authorityKeyIdentifier=keyid "subjectAltName=$4" >"$file.extensions"
 	if made_here "$3"; then
-		# Backdate the certificate to the CA's start date, so that hosts with slow clocks also accept
-		# it.
-		sign "$file" "$3" -startdate "$(moment "secrets/$3.pem" -startdate)" -enddate "$(moment "secrets/$3.pem" -enddate)"
+		sign "$file" -cert "secrets/$3.pem" -keyfile "secrets/$3.pem" -startdate "$(moment "secrets/$3.pem" -startdate)" -enddate "$(moment "secrets/$3.pem" -enddate)"
 	else
-		sign "$file" "$3" -days 397
+		sign "$file" -cert "secrets/$3.pem" -keyfile "secrets/$3.pem" -startdate "$yesterday" -days 397
 	fi
 	issuers_of "secrets/$3.pem" >>"$file.new"
-	rm "$file.request" "$file.extensions"
 	fits "$file.new" "$3" "$4" || {
 		rm "$file.new"
 		[ "$added" != "$3" ] || die "hosts would reject certificates signed by secrets/$3.pem. To use another CA, remove secrets/$3.* first. $refused"

@@ -1,5 +1,8 @@
 # Installs a new machine in place of a failed host with the same name and address. The old machine must never start again.
 #   ansible-playbook replace.yml -e host=NAME
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/has-hosts.yml
+
 - name: Check the host's name
   hosts: localhost
   gather_facts: false

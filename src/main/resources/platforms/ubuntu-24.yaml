@@ -10,3 +10,4 @@ ansible: { oldest: 2.16, supported: 2.16, tested: 2.19 }
 old-checkpoint-collector: stat_bgwriter
 notes:
   - etcd and python3-etcd are in the `universe` component. Enable that component with `add-apt-repository universe`.
+  - This release has etcd 3.4, which the etcd project stopped supporting in June 2026.

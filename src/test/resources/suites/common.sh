@@ -153,6 +153,28 @@ lose_leader() {
 	[ "$(leader)" != "$dead" ]
 }
 
+# strict_umask HOST: gives every SSH and sudo session there the umask 077.
+strict_umask() {
+	on "$1" 'echo session optional pam_umask.so umask=0077 nousergroups | tee -a /etc/pam.d/common-session*'
+	says '^0077$' on "$1" umask
+}
+
+# The lab names each host's interface differently if the cluster detects it.
+vip_is_beside_address() {
+	local host name
+	host=$(leader)
+	name=$(on "$host" "ip -o address show to $(address "$host")" | cut -d' ' -f2)
+	[ "$name" != eth0 ]
+	says " $name " on "$host" "ip -o address show to $PGHOST"
+	echo "= interface of the VIP: $name on $host"
+}
+
+etcd_uses_its_disk() {
+	for host in pg1 pg2 pg3; do
+		says '^/var/lib/etcd$' on $host 'systemctl is-active etcd && findmnt -no TARGET -T /var/lib/etcd/main/member'
+	done
+}
+
 # random_sequence: plays the events of --seed, or of a new seed.
 random_sequence() { python3 ~/resources/lab/sequence.py "$(grep . ~/seed || echo $RANDOM)" 40; }
 

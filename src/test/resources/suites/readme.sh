@@ -81,7 +81,7 @@ try_mistakes() {
 	turned_down usage 'sh install.sh finsh'
 	turned_down 'first run' 'sh install.sh finish'
 	turned_down "none of the cluster's addresses" "sed s/192.0.2.11/192.0.2.99/ install.sh >other.sh; sh other.sh"
-	turned_down 'correct interface' "sed 's/ on eth0/ on ens18/' install.sh >other.sh; sh other.sh"
+	turned_down 'prefix length for the VIP' "sed 's,/24 on ,/25 on ,' install.sh >other.sh; sh other.sh"
 	turned_down 'MB to start' "echo 'MemTotal: 102400 kB' >ram; sed s,/proc/meminfo,ram, install.sh >other.sh; sh other.sh"
 	turned_down 'is missing' 'mkdir alone; cp install.sh alone; sh alone/install.sh'
 	turned_down 'contains data' 'mkdir -p /var/lib/postgresql/9/old; touch /var/lib/postgresql/9/old/PG_VERSION; sh install.sh'

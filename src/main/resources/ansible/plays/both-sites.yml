@@ -1,3 +1,6 @@
+- name: Check the inventory
+  ansible.builtin.import_playbook: has-hosts.yml
+
 - name: Add the second site's hosts
   hosts: localhost
   gather_facts: false

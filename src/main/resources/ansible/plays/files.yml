@@ -38,9 +38,12 @@
 
     - name: Check whether the host meets the requirements
       ansible.builtin.script:
-        cmd: "{{ (root_of_files ~ '/preflight.sh') | quote }} {{ sum }} {{ 'look' if ansible_check_mode else 'claim' }} {{ 'reshape' if reshaping is defined else 'site' }}"
+        cmd: "{{ (root_of_files ~ '/preflight.sh') | quote }} {{ sum }} {{ 'look' if ansible_check_mode else 'claim' }} {{ 'reshape' if reshaping is defined else 'site' }} {{ start_dates.split() | join(' ') | quote }}"
         executable: /bin/sh
       vars:
+        start_dates: >-
+          {{ lookup('ansible.builtin.pipe', 'cd ' ~ (root_of_files | quote) ~ '/etc; echo dates; for file in pg-ha/tls/* pgbackrest/own.pem;
+          do SSL_CERT_FILE=/dev/null openssl x509 -noout -startdate -in "$file" 2>/dev/null || true; done') }}
         passwords: "{{ root_of_files }}/etc/patroni_env.conf"
         sum: "{{ (lookup('ansible.builtin.file', passwords, rstrip=false) | hash('sha256')) if passwords is file else '-' }}"
       register: preflight
@@ -55,7 +58,7 @@
         quiet: true
 
     # With a terminal, SSH merges stdout and stderr.
-    - name: List undersized hardware resources
+    - name: Show the check's notes
       ansible.builtin.debug:
         msg: "{{ notes }}"
       vars:

@@ -10,6 +10,9 @@
 #   restore or upgrade. During an import, it stops before a switchover.
 # - reshape.yml: refuses, except during an update, so that a dead host can leave
 # - all others: refuse
+- name: Check the inventory
+  ansible.builtin.import_playbook: has-hosts.yml
+
 # With any_errors_fatal, Ansible would end the playbook at an unreachable host, even if that is ignored.
 - name: Look for unfinished operations
   # A backup host has no record, unless it is also an etcd member.

@@ -9,8 +9,8 @@
 #                                      have saved the signed certificates there
 #   sh prepare.sh --renew              renew all certificates. renew.yml runs this and installs them on the hosts
 #   sh prepare.sh --new-ca             first of three steps to replace the CAs, followed by --use-ca and --drop-ca. renew.yml runs all three
-# This script never changes a file that came with the bundle. Requires sh, openssl and sha256sum. Tested with
-# dash and busybox on Linux, not on macOS.
+# This script never changes a file that came with the bundle. It needs OpenSSL or LibreSSL, and sha256sum or shasum.
+# Tested on Linux, also with LibreSSL and BusyBox's tools. No Mac has run it.
 set -eu
 umask 077
 # The public CAs play no part here. OpenSSL 3.0 would parse them at every call, which takes most of the time.
@@ -43,10 +43,74 @@ case $verb in
 esac
 cd "$(dirname "$0")"
 
+for tool in openssl awk cmp find grep sed; do
+	command -v $tool >/dev/null 2>&1 || die "$tool is not installed: install it, and run prepare.sh again"
+done
+sha256=sha256sum
+command -v sha256sum >/dev/null 2>&1 || sha256="shasum -a 256"
+$sha256 </dev/null >/dev/null 2>&1 || die "neither sha256sum nor shasum is installed: install coreutils, and run prepare.sh again"
+case $(openssl version 2>/dev/null) in
+"" | "OpenSSL 0."* | "OpenSSL 1.0."* | "OpenSSL 1.1.0"* | "LibreSSL 2."* | "LibreSSL 3."[0-2].*)
+	die "this script needs at least OpenSSL 1.1.1 or LibreSSL 3.3: install one, and put it first in PATH. On a Mac, run brew install openssl"
+	;;
+esac
+
+# Certificates start a day early, so that a host with a slow clock accepts them. Not every date command has -d.
+yesterday=$(TZ=UTC+24 date +%y%m%d%H%M%SZ)
+
+# new_key FILE: an older LibreSSL would spell out the curve's parameters, which etcd rejects.
+new_key() {
+	openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -pkeyopt ec_param_enc:named_curve -out "$1"
+}
+
+# valid_for FILE DNS:NAME|IP:ADDRESS: succeeds if the certificate has that name. LibreSSL lacks -checkhost and -checkip.
+valid_for() {
+	openssl x509 -in "$1" -noout -text 2>/dev/null | sed -n '/X509v3 Subject Alternative Name/{n;s/IP Address/IP/g;s/ //g;p;}' |
+		tr , '\n' | grep -qixF -e "$2" -e "$(echo "$2" | sed 's/^DNS:[^.]*[.]/DNS:*./')"
+}
+
+# sign FILE OPTION...: signs FILE.request with FILE.extensions, and appends the certificate to FILE.new.
+sign() {
+	file=$1
+	shift
+	rm -rf "$file.signing"
+	mkdir "$file.signing"
+	: >"$file.signing/index"
+	openssl rand -hex 16 >"$file.signing/serial"
+	cat >"$file.signing/config" <<-CONFIG
+		[ca]
+		default_ca = one
+		[one]
+		database = $file.signing/index
+		serial = $file.signing/serial
+		new_certs_dir = $file.signing
+		default_md = sha256
+		policy = any
+		[any]
+		organizationName = optional
+		commonName = supplied
+	CONFIG
+	openssl ca -batch -notext -config "$file.signing/config" "$@" -in "$file.request" \
+		-extfile "$file.extensions" -out "$file.signed" 2>"$file.errors" || die "$(cat "$file.errors")"
+	cat "$file.signed" >>"$file.new"
+	rm -r "$file.signing" "$file.signed" "$file.errors" "$file.request" "$file.extensions"
+}
+
+# self_signed FILE SUBJECT EXTENSION...: writes a new key and a certificate that is valid for ten years.
+self_signed() {
+	file=$1
+	new_key "$file.new"
+	openssl req -new -key "$file.new" -subj "$2" -out "$file.request"
+	shift 2
+	printf '%s\n' subjectKeyIdentifier=hash "$@" >"$file.extensions"
+	sign "$file" -selfsign -keyfile "$file.new" -startdate "$yesterday" -days 3650
+	mv "$file.new" "$file"
+}
+
+
 # Verify checksums only when creating secrets, so that edited files don't block a renewal.
-[ -n "$verb" ] || sha256sum -c SHA256SUMS >/dev/null 2>&1 ||
-	die "a shipped file was changed or is missing: run sha256sum -c SHA256SUMS to find it. If it is answers.yaml, run the advisor's bundle command in this folder. Otherwise unpack the file again, and edit it only after running prepare.sh"
-command -v openssl >/dev/null 2>&1 || die "openssl is not installed"
+[ -n "$verb" ] || $sha256 -c SHA256SUMS >/dev/null 2>&1 ||
+	die "a shipped file was changed or is missing: run $sha256 -c SHA256SUMS to find it. If it is answers.yaml, run the advisor's bundle command in this folder. Otherwise unpack the file again, and edit it only after running prepare.sh"
 [ -z "$(find . -prune -perm -0002)" ] ||
 	die "this folder is world-writable, so Ansible would ignore its ansible.cfg: move the folder to your home directory"
 
@@ -59,7 +123,7 @@ if [ -n "$old" ]; then
 	done
 	[ -z "$(find "$old/secrets" -maxdepth 1 -name '*.key')" ] || die "$old is waiting for signed certificates: finish sh prepare.sh --csr there first"
 	[ "$old" != "$(pwd)" ] || die "--from needs the folder of the bundle that you installed, not this one"
-	edited=$(cd "$old" && LC_ALL=C sha256sum -c SHA256SUMS 2>/dev/null | sed -n '/^answers.yaml:/d; s/^\(.*\): FAILED$/  \1/p')
+	edited=$(cd "$old" && LC_ALL=C $sha256 -c SHA256SUMS 2>/dev/null | sed -n '/^answers.yaml:/d; s/^\(.*\): FAILED$/  \1/p')
 	[ -z "$edited" ] || printf '%s\n' "prepare.sh: note: these files in $old were edited by hand:" "$edited" \
 		"This bundle doesn't have those edits. To keep settings and pg_hba lines, add them to answers.yaml as postgresqlSettings and pgHba, and generate the bundle again." >&2
 	# The playbooks compare this layout with the new one, and delete it once they have finished. If the old folder still
@@ -163,7 +227,7 @@ if [ "$verb" = --rotate ]; then
 	exit
 elif [ "$verb" = --take ]; then
 	# rotate.yml uses the checksum of the old passwords to recognise a member that was down.
-	{ cat secrets/former 2>/dev/null || :; sha256sum hosts/*/etc/patroni_env.conf | cut -d' ' -f1; } | sort -u >secrets/former.new
+	{ cat secrets/former 2>/dev/null || :; $sha256 hosts/*/etc/patroni_env.conf | cut -d' ' -f1; } | sort -u >secrets/former.new
 	mv secrets/former.new secrets/former
 	for name in replication rewind restapi application; do
 		# To cancel, rotate.yml applies the old passwords as if they were new.
@@ -237,22 +301,15 @@ new_authority() {
 		mv "$1.new" "$1"
 		return
 	fi
-	openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out "$1.new"
-	# Use an empty configuration, because OpenSSL 1.1.1 would add the CA extensions from its openssl.cnf to those given
-	# here.
-	printf '[req]\ndistinguished_name = none\n[none]\n' | openssl req -config /dev/stdin -x509 -new -key "$1.new" -sha256 -days 3650 -subj "/O=main/CN=$2 $(openssl rand -hex 4)" \
-		-addext basicConstraints=critical,CA:TRUE,pathlen:0 -addext keyUsage=critical,keyCertSign,cRLSign \
-		-addext subjectKeyIdentifier=hash -out "$1.certificate"
-	cat "$1.certificate" >>"$1.new"
-	rm "$1.certificate"
-	mv "$1.new" "$1"
+	self_signed "$1" "/O=main/CN=$2 $(openssl rand -hex 4)" \
+		basicConstraints=critical,CA:TRUE,pathlen:0 keyUsage=critical,keyCertSign,cRLSign
 }
 
 # signed_all NAME FILES: succeeds if the current CA signed every certificate.
 signed_all() {
-	openssl x509 -in "secrets/$1.pem" -out "secrets/$1.now"
+	{ issuers_of "secrets/$1.pem"; root_of "secrets/$1.pem"; } >"secrets/$1.now"
 	for file in hosts/*/etc/pg-ha/tls/"$2"; do
-		openssl verify -partial_chain -CAfile "secrets/$1.now" "$file" >/dev/null 2>&1 || return 1
+		openssl verify -CAfile "secrets/$1.now" "$file" >/dev/null 2>&1 || return 1
 	done
 	rm "secrets/$1.now"
 }
@@ -301,11 +358,7 @@ fits() {
 	done
 	refused="it is not valid for all of $3"
 	for name in $(echo "$3" | tr , ' '); do
-		case $name in
-		IP:*) question=-checkip ;;
-		*) question=-checkhost ;;
-		esac
-		openssl x509 -in "$1" -noout "$question" "${name#*:}" | grep -q ' does match ' || return 1
+		valid_for "$1" "$name" || return 1
 	done
 }
 
@@ -315,7 +368,7 @@ request() {
 	mkdir -p requests
 	key=secrets/$1.key
 	signed=requests/$1.crt
-	[ -e "$key" ] || { openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out "$key.new" && mv "$key.new" "$key"; }
+	[ -e "$key" ] || { new_key "$key.new" && mv "$key.new" "$key"; }
 	if [ ! -e "$signed" ] || [ ! -e secrets/ca.crt ]; then
 		openssl req -new -key "$key" -subj "/O=main/CN=$1" -addext "subjectAltName=$3" \
 			-addext keyUsage=critical,digitalSignature -addext extendedKeyUsage=serverAuth,clientAuth -out "requests/$1.csr"
@@ -332,11 +385,11 @@ request() {
 }
 
 # moment FILE -startdate|-enddate: prints a certificate's start or expiry date in the format that "openssl ca"
-# expects.
+# expects. Years before 2050 must have two digits (RFC 5280), and LibreSSL doesn't shorten them.
 moment() {
 	openssl x509 -in "$1" -noout "$2" | awk -F '[= :]+' '{
 		month = (index("JanFebMarAprMayJunJulAugSepOctNovDec", $2) + 2) / 3
-		printf "%04d%02d%02d%02d%02d%02dZ", $7, month, $3, $4, $5, $6 }'
+		printf "%02d%02d%02d%02d%02d%02dZ", ($7 < 2050 ? $7 % 100 : $7), month, $3, $4, $5, $6 }'
 }
 
 # made_here AUTHORITY: succeeds if prepare.sh created the CA. Certificates from such a CA last as long as the CA
@@ -354,34 +407,6 @@ made_here() {
 # limited certificates to 13 months.
 lasts() {
 	! made_here "$2" || [ "$(moment "$1" -enddate)" = "$(moment "secrets/$2.pem" -enddate)" ]
-}
-
-# sign FILE AUTHORITY TERMS...: signs FILE.request with FILE.extensions.
-sign() {
-	file=$1
-	authority=secrets/$2.pem
-	shift 2
-	rm -rf "$file.signing"
-	mkdir "$file.signing"
-	: >"$file.signing/index"
-	openssl rand -hex 16 >"$file.signing/serial"
-	cat >"$file.signing/config" <<-CONFIG
-		[ca]
-		default_ca = one
-		[one]
-		database = $file.signing/index
-		serial = $file.signing/serial
-		new_certs_dir = $file.signing
-		default_md = sha256
-		policy = any
-		[any]
-		organizationName = supplied
-		commonName = supplied
-	CONFIG
-	openssl ca -batch -notext -config "$file.signing/config" -cert "$authority" -keyfile "$authority" "$@" -in "$file.request" \
-		-extfile "$file.extensions" -out "$file.signed" 2>"$file.errors" || die "$(cat "$file.errors")"
-	cat "$file.signed" >>"$file.new"
-	rm -r "$file.signing" "$file.signed" "$file.errors"
 }
 
 # ours FILE: succeeds if the CA in this folder signed the certificate.
@@ -413,19 +438,16 @@ certificate() {
 	--renew | --*ca) ;;
 	*) [ ! -e "$file" ] || ! fits "$file" "$3" "$4" || ! lasts "$file" "$3" || return 0 ;;
 	esac
-	openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out "$file.new"
+	new_key "$file.new"
 	openssl req -new -key "$file.new" -subj "/O=main/CN=$1" -out "$file.request"
 	printf '%s\n' basicConstraints=critical,CA:FALSE keyUsage=critical,digitalSignature extendedKeyUsage=serverAuth,clientAuth \
 		subjectKeyIdentifier=hash authorityKeyIdentifier=keyid "subjectAltName=$4" >"$file.extensions"
 	if made_here "$3"; then
-		# Backdate the certificate to the CA's start date, so that hosts with slow clocks also accept
-		# it.
-		sign "$file" "$3" -startdate "$(moment "secrets/$3.pem" -startdate)" -enddate "$(moment "secrets/$3.pem" -enddate)"
+		sign "$file" -cert "secrets/$3.pem" -keyfile "secrets/$3.pem" -startdate "$(moment "secrets/$3.pem" -startdate)" -enddate "$(moment "secrets/$3.pem" -enddate)"
 	else
-		sign "$file" "$3" -days 397
+		sign "$file" -cert "secrets/$3.pem" -keyfile "secrets/$3.pem" -startdate "$yesterday" -days 397
 	fi
 	issuers_of "secrets/$3.pem" >>"$file.new"
-	rm "$file.request" "$file.extensions"
 	fits "$file.new" "$3" "$4" || {
 		rm "$file.new"
 		[ "$added" != "$3" ] || die "hosts would reject certificates signed by secrets/$3.pem. To use another CA, remove secrets/$3.* first. $refused"

@@ -1,1 +1,2 @@
 lose_leader
+vip_is_beside_address

@@ -1,4 +1,7 @@
-lab packages trixie firewalld postgresql-17-cron
-follow_readme "answers['platform'] = 'rhel-9'"
+major=$(topology "t['postgresql']['version']")
+lab packages "$(ssh -n "$(address pg1)" sed -n s/^VERSION_CODENAME=//p /etc/os-release)" firewalld "postgresql-$major-cron"
+follow_readme "answers.update(platform='rhel-9', postgresql='$major')"
 says pg_cron superuser pg1 'SHOW shared_preload_libraries'
 says 'setsebool -P haproxy_connect_any on' on pg1 'cat /var/log/stand-ins'
+says '^0$' on pg3 '! grep -c setsebool /var/log/stand-ins'
+says '^off$' superuser pg1 'SHOW logging_collector'

@@ -4,7 +4,7 @@ config=/etc/patroni/patroni.yml
 prepare_host() {
 	offer "$1"
 	ssh "$(address "$1")" 'cat >/usr/local/sbin/dnf' <"$suites/configs-rhel/stand-in.sh"
-	ssh -n "$(address "$1")" 'cd /usr/local/sbin && chmod 755 dnf && for name in restorecon setsebool reboot; do ln -s dnf $name; done &&
+	ssh -n "$(address "$1")" 'cd /usr/local/sbin && chmod 755 dnf && for name in selinuxenabled restorecon setsebool reboot; do ln -s dnf $name; done &&
 		printf "%s\n" ID=rocky PLATFORM_ID=platform:el9 >/etc/os-release'
 	move_ssh "$1"
 }
@@ -12,7 +12,7 @@ prepare_host() {
 try_mistakes() {
 	turned_down 'run dnf -y upgrade' 'sh install.sh'
 	turned_down 'these files are for RHEL 9' 'sed s/:el9/:el8/ install.sh >other.sh; sh other.sh'
-	refused "wouldn't start without pg_cron.so" on pg1 "cd ~ops && dnf -y upgrade && sed 's/ pg_cron_17//' install.sh >other.sh && sh other.sh"
+	refused "wouldn't start without pg_cron.so" on pg1 "cd ~ops && dnf -y upgrade && sed 's/ pg_cron_[0-9]*//' install.sh >other.sh && sh other.sh"
 	not on pg1 'systemctl is-active etcd patroni'
 }
 

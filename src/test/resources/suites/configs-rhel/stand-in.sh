@@ -1,22 +1,24 @@
 #!/bin/sh
-# Stands in for dnf, restorecon, setsebool and reboot on a Debian host. Only dnf does more than log its call: it
-# installs Debian's builds, with the paths and units of PGDG's RPMs (pgrpms, patroni.service and etcd.spec).
+# Stands in for dnf, SELinux's tools and reboot on a Debian host. pg3 has no SELinux policy.
+# dnf installs Debian's builds, with the paths and units of PGDG's RPMs (pgrpms, patroni.service and etcd.spec).
 set -eu
 echo "${0##*/} $*" >>/var/log/stand-ins
 case "${0##*/} $*" in
 "dnf -y upgrade") exec touch /var/lib/upgraded ;;
 "dnf -qy check-update "*) [ -e /var/lib/upgraded ] || exit 100; exit ;;
 "dnf install -y firewalld "*) shift 2 ;;
+selinuxenabled* | restorecon* | setsebool*) [ "$(uname -n)" != pg3 ] || exit 255; exit ;;
 *) exit ;;
 esac
 
+major=$(echo "$*" | sed -n 's/.*postgresql\([0-9]*\)-server.*/\1/p')
 packages=
 for name; do
 	case $name in
 	etcd) name="etcd-server etcd-client" ;;
-	postgresql17-server | postgresql17-contrib) name=postgresql-17 ;;
+	"postgresql$major-server" | "postgresql$major-contrib") name=postgresql-$major ;;
 	patroni-etcd) name=python3-etcd ;;
-	pg_cron_17) name=postgresql-17-cron ;;
+	"pg_cron_$major") name=postgresql-$major-cron ;;
 	firewalld | openssl | patroni | haproxy | keepalived | pgbouncer) ;;
 	*) echo "No match for argument: $name" >&2; exit 1 ;;
 	esac
@@ -33,13 +35,14 @@ DEBIAN_FRONTEND=noninteractive apt-get install -qqy --no-install-recommends curl
 for unit in etcd patroni haproxy keepalived pgbouncer postgresql; do rm -f "/etc/systemd/system/multi-user.target.wants/$unit.service"; done
 
 getent group nobody >/dev/null || groupadd -r nobody
-install -d -o postgres -g postgres -m 700 /var/lib/pgsql /var/lib/pgsql/17
+install -d -o postgres -g postgres -m 700 /var/lib/pgsql "/var/lib/pgsql/$major"
 sed -i '/^postgres:/s,/var/lib/postgresql,/var/lib/pgsql,' /etc/passwd
-ln -sfn /usr/lib/postgresql/17 /usr/pgsql-17
+ln -sfn "/usr/lib/postgresql/$major" "/usr/pgsql-$major"
+echo 'logging_collector = on' >>"/usr/share/postgresql/$major/postgresql.conf.sample"
 cd /usr/lib/systemd/system
 sed -i '/^ConditionPathExists/d; s,/config[.]yml,/patroni.yml,' patroni.service
 [ ! -e etcd.service ] || sed -i 's,/etc/default/%p,/etc/etcd/etcd.conf,' etcd.service
-printf '[Service]\nExecStart=/bin/false\n' >postgresql-17.service
+printf '[Service]\nExecStart=/bin/false\n' >"postgresql-$major.service"
 systemctl daemon-reload
 # The policy also kept D-Bus from reading the new packages' rules.
 systemctl reload dbus

@@ -1,1 +1,3 @@
 follow_readme
+vip_is_beside_address
+etcd_uses_its_disk

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.bundle;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +12,10 @@ import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Disk;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Part;
+import dev.pghaadvisor.plan.network.InterfaceName;
 import dev.pghaadvisor.plan.network.Urls;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
@@ -213,13 +216,28 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 	public String interfaces() {
 		Map<String, List<String>> hosts = this.plan.with(Role.KEEPALIVED)
 			.stream()
-			.collect(Collectors.groupingBy((host) -> this.plan.networkInterface(host).value(), LinkedHashMap::new,
+			.collect(Collectors.groupingBy((host) -> inWords(this.plan.networkInterface(host)), LinkedHashMap::new,
 					Collectors.mapping((host) -> host.name().value(), Collectors.toList())));
-		return (hosts.size() == 1) ? "`" + hosts.keySet().iterator().next() + "` on every host that runs Keepalived"
+		return (hosts.size() == 1) ? hosts.keySet().iterator().next()
 				: hosts.entrySet()
 					.stream()
-					.map((entry) -> "`" + entry.getKey() + "` on " + String.join(", ", entry.getValue()))
+					.map((entry) -> entry.getKey() + " on " + String.join(", ", entry.getValue()))
 					.collect(Collectors.joining("; "));
+	}
+
+	private static String inWords(InterfaceName name) {
+		return name.isAuto() ? "the interface that has the host's address" : "the interface `" + name + "`";
+	}
+
+	/** Each kind of disk, with the names of the hosts that need one. */
+	public Map<Disk, List<String>> disks() {
+		Map<Disk, List<String>> disks = new LinkedHashMap<>();
+		for (HostFiles host : this.hosts) {
+			for (Disk disk : Disk.of(this.plan, host.view().host())) {
+				disks.computeIfAbsent(disk, (kind) -> new ArrayList<>()).add(host.name());
+			}
+		}
+		return disks;
 	}
 
 	/** The etcd member that the README uses as an example. */

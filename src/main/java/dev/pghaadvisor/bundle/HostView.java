@@ -107,6 +107,11 @@ public final class HostView {
 		return this.plan.networkInterface(this.host).value();
 	}
 
+	/** Returns whether this host looks up the VIP's interface itself. */
+	public boolean detectsInterface() {
+		return keepalived() && this.plan.networkInterface(this.host).isAuto();
+	}
+
 	/** A suffix such as ", in site1". Empty unless hosts are spread over sites. */
 	public String inSite() {
 		SiteName site = this.plan.site(this.host);

@@ -58,8 +58,12 @@ final class Keepalived implements Component {
 			files.shellScript("/usr/local/sbin/pg-ha-keep-vip", "keep_vip")
 				.shellScript("/usr/local/sbin/pg-ha-vip-ready", "ready");
 		}
+		if (host.detectsInterface()) {
+			files.shellScript("/usr/local/sbin/pg-ha-interface", "detect");
+		}
 		String check = "/usr/sbin/keepalived -t -f";
-		if (!host.platform().keepalivedChecksScriptsOfOthers() && host.platform().installed()) {
+		boolean needsWrapper = host.detectsInterface() || !host.platform().keepalivedChecksScriptsOfOthers();
+		if (needsWrapper && host.platform().installed()) {
 			check = "/usr/local/sbin/pg-ha-keepalived-check";
 			files.shellScript(check, "validate");
 		}

@@ -12,6 +12,7 @@ import dev.pghaadvisor.advice.layout.Cause;
 import dev.pghaadvisor.advice.layout.Subject;
 import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Disk;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.settings.Synchronous;
@@ -78,7 +79,7 @@ final class DecisionEffects {
 
 	private void hardware() {
 		Hardware host = Hardware.of(this.plan.inventory());
-		say("workload", "hardware", host.cores(), host.memoryGb(), Order.dataDiskGb(this.plan));
+		say("workload", "hardware", host.cores(), host.memoryGb(), Disk.dataGb(this.plan));
 	}
 
 	private void timers(PlanDecision decision) {

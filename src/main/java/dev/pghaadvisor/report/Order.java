@@ -1,6 +1,5 @@
 package dev.pghaadvisor.report;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Disk;
 import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.PlanChoices;
@@ -32,16 +32,10 @@ public record Order(long count, Message kind, Message size) {
 
 	private static final int SMALL_MEMORY_GB = 4;
 
-	private static final int SMALL_DISK_GB = 20;
-
-	private static final int DISK_STEP_GB = 50;
-
-	private static final int COMPRESSION = 3;
-
 	static List<Order> of(ClusterPlan plan) {
 		List<Order> order = new ArrayList<>(newMachines(plan).stream().map(Machines::order).toList());
 		if (plan.shape().addOns().s3()) {
-			order.add(new Order(1, Message.of("order.bucket"), backups(plan, backupGb(plan))));
+			order.add(new Order(1, Message.of("order.bucket"), backups(plan, Disk.backupGb(plan))));
 		}
 		if (plan.shape().entry() == ClientAccess.CLOUD_LB && !plan.advice().answers().is("load-balancer", "existing")) {
 			order.add(new Order(1 + OtherSite.of(plan).filter((other) -> !other.shape().single()).stream().count(),
@@ -122,7 +116,7 @@ public record Order(long count, Message kind, Message size) {
 			.flatMap((site) -> site.roles().stream())
 			.toList());
 		Hardware host = Hardware.of(plan.inventory());
-		int data = dataDiskGb(plan);
+		int data = Disk.dataGb(plan);
 		boolean onWitness = plan.shape().with(first).backupsOnWitness();
 		// A lone standby server has no election that a slow etcd could lose.
 		int withEtcdDisk = !plan.advice().settings().value(PlanChoices.OWN_ETCD_DISK) ? 0
@@ -131,49 +125,31 @@ public record Order(long count, Message kind, Message size) {
 					.sum();
 		List<Machines> machines = new ArrayList<>(List.of(
 				new Machines(withEtcdDisk, "database", host.cores(), host.memoryGb(),
-						data + host.walDiskGb() + SMALL_DISK_GB,
-						Message.of("order.data-and-etcd-disks", data, host.walDiskGb(), SMALL_DISK_GB)),
+						data + host.walDiskGb() + Disk.SMALL_GB,
+						Message.of("order.data-and-etcd-disks", data, host.walDiskGb(), Disk.SMALL_GB)),
 				new Machines(nodes.databases() - withEtcdDisk, "database", host.cores(), host.memoryGb(),
 						data + host.walDiskGb(), Message.of("order.data-disks", data, host.walDiskGb())),
 				small(nodes.hosts() - nodes.databases() - nodes.dedicated(Role.HAPROXY) - (onWitness ? 1 : 0), "etcd"),
 				small(nodes.dedicated(Role.HAPROXY), "proxy")));
 		if (onWitness) {
-			machines.add(new Machines(1, "witness", SMALL_CORES, SMALL_MEMORY_GB, SMALL_DISK_GB + backupGb(plan),
-					Message.of("order.second-disk", SMALL_DISK_GB, backups(plan, backupGb(plan)))));
+			machines.add(new Machines(1, "witness", SMALL_CORES, SMALL_MEMORY_GB, Disk.SMALL_GB + Disk.backupGb(plan),
+					Message.of("order.second-disk", Disk.SMALL_GB, backups(plan, Disk.backupGb(plan)))));
 		}
 		else if (plan.shape().addOns().backupHost()) {
 			int hosts = other.map(OtherSite::backupHosts).orElse(1);
-			machines.add(new Machines(hosts, "backup", SMALL_CORES, SMALL_MEMORY_GB, backupGb(plan) / hosts,
-					backups(plan, backupGb(plan) / hosts)));
+			machines.add(new Machines(hosts, "backup", SMALL_CORES, SMALL_MEMORY_GB, Disk.backupGb(plan) / hosts,
+					backups(plan, Disk.backupGb(plan) / hosts)));
 		}
 		return machines.stream().filter((one) -> one.count() > 0).toList();
 	}
 
-	/** A restore or a major upgrade keeps the old data beside the new. */
-	static int dataDiskGb(ClusterPlan plan) {
-		return Math.max(SMALL_DISK_GB, 2 * plan.databaseGb());
-	}
-
 	private static Machines small(int count, String kind) {
-		return new Machines(count, kind, SMALL_CORES, SMALL_MEMORY_GB, SMALL_DISK_GB,
-				Message.of("order.ssd", SMALL_DISK_GB));
+		return new Machines(count, kind, SMALL_CORES, SMALL_MEMORY_GB, Disk.SMALL_GB,
+				Message.of("order.ssd", Disk.SMALL_GB));
 	}
 
 	private static Message backups(ClusterPlan plan, int diskGb) {
 		return Message.of("order.backup-days", diskGb, plan.inventory().get(InventoryFields.BACKUP_RETENTION_DAYS));
-	}
-
-	/**
-	 * Each week adds a full backup, half as much in daily ones, and WAL at a tenth of the
-	 * peak rate.
-	 */
-	private static int backupGb(ClusterPlan plan) {
-		int sites = OtherSite.of(plan).isPresent() ? 2 : 1;
-		int weeks = plan.inventory().get(InventoryFields.BACKUP_RETENTION_DAYS) / 7 + 2;
-		double wal = plan.advice().answers().get(WriteLoad.CHOICE).peak() / 10.0 * Duration.ofDays(7).toSeconds()
-				/ 1024;
-		return sites * DISK_STEP_GB
-				* (int) Math.ceil(weeks * (1.5 * plan.databaseGb() + wal) / COMPRESSION / DISK_STEP_GB);
 	}
 
 	@Override

@@ -14,7 +14,7 @@ public record StartingFile(ClusterPlan plan) {
 
 	/** Fields whose examples must be replaced, or that the advisor suggests. */
 	private static final Pattern ACTIVE = Pattern.compile(
-			"cluster|vip|interface|database|applicationUser|databaseMemoryGb|databaseCores|walDiskGb|backupHost(Name|Address)|s3(Endpoint|Bucket)");
+			"cluster|vip|database|applicationUser|databaseMemoryGb|databaseCores|walDiskGb|backupHost(Name|Address)|s3(Endpoint|Bucket)");
 
 	public String text() {
 		return Markdown.verbatim("starting", this);

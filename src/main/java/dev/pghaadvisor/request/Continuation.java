@@ -21,6 +21,7 @@ import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
+import dev.pghaadvisor.plan.network.InterfaceName;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.AnswerSource;
@@ -46,6 +47,7 @@ public final class Continuation {
 		Map<String, Object> inventory = new LinkedHashMap<>(request.inventory());
 		Map<String, Object> recorded = running.record();
 		keepChoices(request, running, inventory);
+		keepInterface(request, running.inventory().networkInterface(), inventory);
 		String design = Objects.toString(inventory.get(Built.DESIGN), "").strip().toLowerCase(Locale.ROOT);
 		if (design.equals(Built.RECOMMENDED) && Built.isIn(inventory)) {
 			return request;
@@ -141,6 +143,16 @@ public final class Continuation {
 			.map(InventoryField::id)
 			.filter(recorded::containsKey)
 			.forEach((field) -> inventory.putIfAbsent(field, recorded.get(field)));
+	}
+
+	/** The running cluster's interface is the one that its hosts would find. */
+	private static void keepInterface(ClusterRequest request, InterfaceName running, Map<String, Object> inventory) {
+		String field = InventoryFields.INTERFACE.id();
+		String typed = Objects.toString(inventory.get(field), "").strip();
+		boolean leftOpen = typed.isEmpty() && (running.isAuto() || request.version() == RequestVersion.TWO);
+		if (leftOpen || typed.equalsIgnoreCase(InterfaceName.AUTO.value())) {
+			inventory.put(field, running.value());
+		}
 	}
 
 	/**

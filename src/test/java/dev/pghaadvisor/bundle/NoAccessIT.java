@@ -67,6 +67,25 @@ class NoAccessIT {
 			.doesNotContain("--limit");
 	}
 
+	/** The playbooks take turns with the ways to match no host. */
+	@Test
+	void noPlaybookSucceedsWithoutHosts() throws Exception {
+		List<String> mistakes = List.of("-i /dev/null", "-i /dev/null --limit pg1", "-i localhost, --tags files");
+		Path bundle = prepared(TWO_SERVERS);
+		int turn = 0;
+		for (BundleFile playbook : Playbooks.of(TWO_SERVERS.bundle())
+			.filter((one) -> !one.path().contains("/"))
+			.toList()) {
+			String command = playbook.path() + " " + mistakes.get(turn++ % mistakes.size());
+			Output output = Playbooks.run(bundle, List.of(command.split(" ")));
+			assertThat(output.failed()).as(command).isTrue();
+			if (!playbook.text().contains("plays/refuse.yml")) {
+				assertThat(output.text()).as(command).contains("ANSIBLE_CONFIG");
+			}
+		}
+		assertThat(turn).isGreaterThan(10);
+	}
+
 	private Path prepared(Sample sample) throws Exception {
 		Path bundle = BundleFolders.unpack(Files.createTempDirectory(this.folder, "bundle"), sample.bundle());
 		assertThat(BundleFolders.run(bundle, "prepare.sh")).isZero();

@@ -99,9 +99,7 @@ class PrepareCertificatesIT {
 	void aFailedCheckNeverAdvisesRemovingACaInUse() throws Exception {
 		Path bundle = unpack(this.folder, "one", Design.SIMPLE);
 		assertThat(run(bundle, "prepare.sh")).isZero();
-		// LibreSSL lacks these options.
-		new StandIns(this.folder).add("openssl",
-				"#!/bin/sh\ncase $* in *-check[hi]*) exit 1 ;; esac\nexec $REAL \"$@\"");
+		new StandIns(this.folder).add("openssl", "#!/bin/sh\ncase $* in verify*) exit 1 ;; esac\nexec $REAL \"$@\"");
 		for (String option : List.of("", "--renew")) {
 			assertThat(run(bundle, "-c",
 					"REAL=$(command -v openssl) PATH=..:$PATH sh prepare.sh " + option + " 2>../said"))

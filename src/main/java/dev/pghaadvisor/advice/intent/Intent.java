@@ -11,12 +11,14 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.InventoryField;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Derive;
+import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
 
@@ -71,6 +73,12 @@ public record Intent(Answers answers, AskedLayout layout, Map<String, Object> fi
 	/** A running cluster keeps the hardware that its files were tuned for. */
 	public boolean suggestsHardware() {
 		return this.answers.derive() != Derive.NONE && !Built.isIn(this.fields);
+	}
+
+	/** A request without a version still means eth0, as does a running cluster's. */
+	public boolean detectsInterface() {
+		return this.answers.version() == RequestVersion.TWO && !Built.isIn(this.fields)
+				&& !states(InventoryFields.INTERFACE);
 	}
 
 	/** Returns whether the inventory has a value for a field. */

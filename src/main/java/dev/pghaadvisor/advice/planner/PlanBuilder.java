@@ -17,6 +17,7 @@ import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.inventory.StatedSize;
+import dev.pghaadvisor.plan.network.InterfaceName;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.AnswerSource;
@@ -82,6 +83,9 @@ public record PlanBuilder(Intent intent, Layout layout) {
 		if (this.layout.unused() > 0) {
 			fields.put(InventoryFields.HOSTS.id(), hosts.subList(0, hosts.size() - this.layout.unused()));
 			fields.put(InventoryFields.UNUSED_HOSTS.id(), this.layout.unused());
+		}
+		if (this.intent.detectsInterface()) {
+			fields.put(InventoryFields.INTERFACE.id(), InterfaceName.AUTO.value());
 		}
 		Nodes before = this.layout.before();
 		if (before != null) {

@@ -75,7 +75,7 @@ public final class InventoryFields {
 
 	public static final InventoryField<InterfaceName> INTERFACE = ofCluster("interface",
 			FieldType.text(InterfaceName::parse, InterfaceName.VALID), new InterfaceName("eth0"))
-		.in(Group.MAIN, "Network interface", "As shown by ip -br link on the hosts.")
+		.in(Group.MAIN, "Network interface", Messages.text("field.interface.hint"))
 		.askedIf(KEEPALIVED);
 
 	public static final InventoryField<Integer> VIRTUAL_ROUTER_ID = computed("virtualRouterId",

@@ -17,6 +17,9 @@ public record InterfaceName(String value) {
 
 	private static final Pattern PATTERN = Pattern.compile("[A-Za-z][A-Za-z0-9._-]{0,14}");
 
+	/** Stands for the interface that has the host's address, which each host looks up. */
+	public static final InterfaceName AUTO = new InterfaceName("auto");
+
 	/**
 	 * @throws IllegalArgumentException if the name is not {@link #VALID} or is the
 	 * loopback interface
@@ -36,7 +39,11 @@ public record InterfaceName(String value) {
 	 * @throws IllegalArgumentException if the name is not {@link #VALID}
 	 */
 	public static InterfaceName parse(String text) {
-		return new InterfaceName(Typed.networkInterface(text));
+		return text.equalsIgnoreCase(AUTO.value) ? AUTO : new InterfaceName(Typed.networkInterface(text));
+	}
+
+	public boolean isAuto() {
+		return equals(AUTO);
 	}
 
 	@Override

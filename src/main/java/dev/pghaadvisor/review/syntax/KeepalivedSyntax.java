@@ -40,6 +40,10 @@ public final class KeepalivedSyntax {
 					|| !(own.has("interface") || own.has("unicast_peer"))) {
 				flaws.add(new Flaw(own.directive().line(), "vrrp-incomplete", false));
 			}
+			if (own.get("interface").word(1).equals("$interface")
+					&& own.children().stream().noneMatch((one) -> one.directive().word(0).startsWith("$interface="))) {
+				flaws.add(Flaw.unknown(own.get("interface").line()));
+			}
 			// VRRP 2 only has whole seconds.
 			if (instance.version() == 2 && instance.advertInterval() % 1 != 0) {
 				flaws.add(Flaw.unknown(own.get("advert_int").line()));

@@ -2,6 +2,7 @@ package dev.pghaadvisor.web.wizard;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -71,8 +72,26 @@ record HostFields(String name, Message legend, String site, List<FormField> main
 			.toList();
 	}
 
-	public boolean differs() {
-		return this.more.stream().anyMatch((field) -> !(field.value() + field.error()).isEmpty());
+	/** The checkboxes' labels. */
+	public List<String> offered() {
+		return List.of("PostgreSQL", "etcd", "HAProxy");
+	}
+
+	/** The ticked roles, for the line that stays in view. */
+	public String programs() {
+		List<String> names = offered().stream()
+			.filter((name) -> this.ticked.contains(name.toLowerCase(Locale.ROOT)))
+			.toList();
+		return names.isEmpty() ? "–" : String.join(", ", names);
+	}
+
+	/**
+	 * Returns whether the folded inputs have an error or a typed value, which must be
+	 * seen.
+	 */
+	public boolean unfolded() {
+		return this.roles != null && !this.roles.error().isEmpty()
+				|| this.more.stream().anyMatch((field) -> !(field.value() + field.error()).isEmpty());
 	}
 
 }

@@ -55,10 +55,11 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 			"SCHEDULE");
 
 	/** The sections that a field's name decides, instead of its group. */
-	private static final Map<String, String> SECTIONS = Map.of("applicationCidrs", "APPLICATIONS", "vip|interface",
-			"VIP", "standbyVip", "STANDBY_VIP", "standbyHosts", "STANDBY_LINES", "backupHost(Name|Address)",
-			"BACKUP_HOST", "backupHostSsh.*", "BACKUP_SSH", "s3.*", "S3", "backup(Time|Retention|Link).*", "SCHEDULE",
-			"cluster|database|applicationUser", "NAMES", "databaseMemoryGb", "SIZES");
+	private static final Map<String, String> SECTIONS = Map.of("applicationCidrs", "APPLICATIONS",
+			"vip|databaseMemoryGb", "VIP", "standbyVip", "STANDBY_VIP", "standbyHosts", "STANDBY_LINES",
+			"backupHost(Name|Address)", "BACKUP_HOST", "backupHostSsh.*", "BACKUP_SSH", "s3.*", "S3",
+			"backup(Time|Retention|Link).*", "SCHEDULE", "cluster|database|applicationUser", "NAMES", "interface",
+			"NETWORK");
 
 	static InventoryForm of(ClusterPlan plan, HostSheet sheet, List<InputError> errors, Predicate<InputError> urgent) {
 		MultiValueMap<String, String> typed = sheet.typed();
@@ -144,6 +145,10 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		// Users who have said that they run etcd don't have to look for its field.
 		if (field == InventoryFields.ETCD_ENDPOINTS && plan.advice().answers().is("etcd", "existing")) {
 			return InventoryField.Group.MAIN.name();
+		}
+		// A name must match the hosts, so it stays in view.
+		if (field == InventoryFields.INTERFACE && !plan.inventory().networkInterface().isAuto()) {
+			return "VIP";
 		}
 		return SECTIONS.entrySet()
 			.stream()

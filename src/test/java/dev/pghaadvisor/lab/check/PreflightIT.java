@@ -48,6 +48,7 @@ class PreflightIT {
 			mask() { ln -s /dev/null /etc/systemd/system/postgresql@.service; }
 			stub() { printf '#!/bin/sh\\n%s\\n' "$2" >/root/bin/$1; chmod 755 /root/bin/$1; }
 			listen() { python3 -m http.server $1 >/dev/null 2>&1 & echo $! >/root/pid; until ss -Hltn "sport = :$1" | grep -q .; do sleep 0.1; done; }
+			account() { stub id "case \\$* in *postgres) echo $1 ;; *) echo 0 ;; esac"; }
 			lock() { stub sleep :; stub apt-cache :; stub apt-get 'echo E: Could not get lock; exit 100'; }
 			install -d -o postgres /run/postgresql
 			# In a chroot, systemctl calls every service active.
@@ -66,6 +67,7 @@ class PreflightIT {
 		network = Network.bridged(enclosure, "eth0");
 		PLAN.hosts().forEach((each) -> network.plug(each.name().value(), each.address() + "/24"));
 		host = enclosure.root("pg1", Image.tools(PLAN.shape().platform()));
+		enclosure.script("mount -t tmpfs -o size=2g,mode=777 data \"$1/var/lib/postgresql\"", host.folder().toString());
 		place(PLAN);
 	}
 
@@ -78,7 +80,8 @@ class PreflightIT {
 						done
 						rm -rf /etc/pg-ha /etc/postgresql/17 /var/lib/postgresql/17 /srv/data /etc/systemd/system/postgresql@.service
 						[ ! -e /root/pid ] || kill $(cat /root/pid)
-						rm -rf /root/pid /root/bin /root/pg1
+						rm -rf /root/pid /root/bin /root/pg1 /etc/fstab /etc/systemd/logind.conf.d
+						ip addr flush dev lo to 192.0.2.50
 						ln -sf ../usr/lib/os-release /etc/os-release
 						""");
 	}
@@ -284,6 +287,11 @@ class PreflightIT {
 					create /var/lib/postgresql/17/patroni   | contains data from an earlier cluster | another host
 					rm /etc/os-release; echo PRETTY_NAME=Arch >/etc/os-release | for Debian 13, but this host runs Arch | regenerate the files
 					listen 8008                             | port 8008 is used by python3        | stop that program
+					mkdir -p /var/lib/postgresql/17/patroni/lost+found | is the top folder of a disk | mount that disk at /var/lib/postgresql instead
+					account 1500                            | an ordinary account here (UID 1500) | set RemoveIPC=no
+					echo /dev/sdb /var/lib/postgresql ext4 defaults >/etc/fstab; stub mountpoint false | in /etc/fstab but isn't mounted | run mount /var/lib/postgresql
+					stub openssl 'echo notBefore=Jan  2 03:04:05 2999 GMT' | only valid from 2999-01-02 03:04 | correct the clock
+					ip addr add 192.0.2.50/32 dev lo; ip route add 192.0.2.12 dev eth0 src 192.0.2.50 | from 192.0.2.50, but they only accept | route the cluster's subnet
 					: a stranger has the VIP                | 192.0.2.100 is already used by the machine with the MAC address | enter a free address
 					stub systemctl '[ $1 = show ] && echo 30s' | systemd is using the watchdog (30s) | Remove RuntimeWatchdogSec
 					lock                                    | apt-get update failed (E: Could not get lock) | run it
@@ -315,9 +323,39 @@ class PreflightIT {
 			.filter((line) -> !line.matches(".*(/dev/watchdog|apt cannot find).*"))
 			.toList();
 		assertThat(complaints).singleElement().asString().contains(cause, nextStep);
-		assertThat(small.text()).contains(complaints.get(0), "nothing was changed");
+		assertThat(small.text()).contains(complaints.get(0).replaceFirst(".*clock says .* UTC", ""),
+				"nothing was changed");
 		assertThat(List.of(full, small)).allMatch(Output::failed);
 		assertThat(listing()).isEqualTo(before);
+	}
+
+	@Test
+	void anOrdinaryAccountPassesIfItsSharedMemoryStays() {
+		prepare(host, "account 1500; mkdir /etc/systemd/logind.conf.d; "
+				+ "printf '[Login]\nRemoveIPC = no\n' >/etc/systemd/logind.conf.d/own.conf");
+		assertThat(host.script("PATH=/root/bin:$PATH sh /root/preflight.sh -").run().orThrow()).isEqualTo("claimed\n");
+	}
+
+	@Test
+	void aCompanysExporterCanStay() throws IOException {
+		place(Persona.MONITORING.plan(Map.of("monitoring", "prometheus"), HARDWARE));
+		prepare(host, "listen 9100");
+		Output output = preflight();
+		place(PLAN);
+		assertThat(output.text()).contains("port 9100 is used by python3", "monitoring: none");
+	}
+
+	@Test
+	void bothInstallersNoticeThatEtcdLacksItsDisk() throws IOException {
+		ClusterPlan plan = Persona.MONITORING.plan(Map.of("storage", "san", "hosts", "three"), HARDWARE);
+		place(plan);
+		List<String> without = List.of(install(host, plan).text(), preflight().text());
+		enclosure.script("mount -t tmpfs ssd \"$1/var/lib/etcd\"", host.folder().toString());
+		List<String> with = List.of(install(host, plan).text(), preflight().text());
+		enclosure.script("umount \"$1/var/lib/etcd\"", host.folder().toString());
+		place(PLAN);
+		assertThat(without).allMatch((said) -> said.contains("mount its SSD at /var/lib/etcd"));
+		assertThat(with).noneMatch((said) -> said.contains("/var/lib/etcd"));
 	}
 
 	@Test
@@ -390,9 +428,9 @@ class PreflightIT {
 
 	private static String listing() {
 		// A running server changes the files in its data directory.
-		return host
-			.script("find /etc /var/lib /usr/local -xdev -path '/var/lib/postgresql/17/main/*' -prune "
-					+ "-o -printf '%p %m %u %s %T@\\n' | sort")
+		return host.script(
+				"find /etc /var/lib /var/lib/postgresql /usr/local -xdev -path '/var/lib/postgresql/17/main/*' -prune "
+						+ "-o -printf '%p %m %u %s %T@\\n' | sort")
 			.run()
 			.orThrow();
 	}

@@ -15,6 +15,11 @@ import dev.pghaadvisor.lab.deploy.Deployment;
  */
 public final class Network {
 
+	/** Hosts that detect their interface each get another name, and a second card. */
+	private static final String VARIED = "auto";
+
+	private static final Map<String, String> VARIED_NAMES = Map.of("pg1", "ens18", "pg2", "enp0s8", "pg3", "bond0.100");
+
 	private final Enclosure enclosure;
 
 	private final String networkInterface;
@@ -43,18 +48,35 @@ public final class Network {
 
 	/** Gives the named host an interface on the bridge. */
 	public void plug(String host, String addressAndPrefix) {
+		this.enclosure.script("ip netns add \"$1\"", host);
+		if (this.networkInterface.equals(VARIED) && VARIED_NAMES.containsKey(host)) {
+			addOtherCard(host);
+		}
 		this.enclosure.script("""
-				ip netns add "$1"
 				ip link add "p-$1" type veth peer name "$3" netns "$1"
 				ip link set "p-$1" master br0 up
 				ip -n "$1" link set lo up
 				ip -n "$1" addr add "$2" dev "$3"
 				ip -n "$1" link set "$3" up
-				""", host, addressAndPrefix, this.networkInterface);
+				""", host, addressAndPrefix, networkInterface(host));
 		this.subnets.put(host, addressAndPrefix.substring(0, addressAndPrefix.lastIndexOf('.')));
 		if (Set.copyOf(this.subnets.values()).size() > 1) {
 			route();
 		}
+	}
+
+	/**
+	 * This card leads nowhere, but comes first and has the default route. On pg2, it is
+	 * eth0.
+	 */
+	private void addOtherCard(String host) {
+		this.enclosure.script("""
+				ip -n "$1" link add "$2" type veth peer name nowhere
+				ip -n "$1" addr add 203.0.113.15/24 dev "$2"
+				ip -n "$1" link set nowhere up
+				ip -n "$1" link set "$2" up
+				ip -n "$1" route add default via 203.0.113.1
+				""", host, host.equals("pg2") ? "eth0" : "enp0s3");
 	}
 
 	/** Connects the subnets through a router, with a round trip of 30 ms. */
@@ -87,9 +109,12 @@ public final class Network {
 		return "t-" + host;
 	}
 
-	/** The interface name on the hosts. */
-	String networkInterface() {
-		return this.networkInterface;
+	/** The name of a host's interface on the bridge. */
+	String networkInterface(String host) {
+		if (!this.networkInterface.equals(VARIED)) {
+			return this.networkInterface;
+		}
+		return VARIED_NAMES.getOrDefault(host, "eno1");
 	}
 
 	/** Unplugs the host, so that it can't even close its connections. */
@@ -112,13 +137,13 @@ public final class Network {
 	/** Leaves the interface down and without an address, as early in a boot. */
 	public void unconfigure(String host) {
 		this.enclosure.script("ip -n \"$1\" addr flush dev \"$2\"; ip -n \"$1\" link set \"$2\" down", host,
-				this.networkInterface);
+				networkInterface(host));
 	}
 
 	/** Undoes {@link #unconfigure}. */
 	public void configure(String host, String addressAndPrefix) {
 		this.enclosure.script("ip -n \"$1\" link set \"$2\" up; ip -n \"$1\" addr add \"$3\" dev \"$2\"", host,
-				this.networkInterface, addressAndPrefix);
+				networkInterface(host), addressAndPrefix);
 	}
 
 	/** Puts the host back on the bridge. */
@@ -158,7 +183,7 @@ public final class Network {
 		this.enclosure.script("""
 				tc qdisc add dev "p-$1" root tbf rate "$2mbit" burst 64kb latency 50ms
 				tc -n "$1" qdisc add dev "$3" root tbf rate "$2mbit" burst 64kb latency 50ms
-				""", host, String.valueOf(megabits), this.networkInterface);
+				""", host, String.valueOf(megabits), networkInterface(host));
 	}
 
 	/** Undoes {@link #limit}. */
@@ -166,7 +191,7 @@ public final class Network {
 		this.enclosure.script("""
 				tc qdisc del dev "p-$1" root
 				tc -n "$1" qdisc del dev "$2" root
-				""", host, this.networkInterface);
+				""", host, networkInterface(host));
 	}
 
 	/** Drops a host's traffic on these ports in both directions. */

@@ -141,7 +141,7 @@ public final class Servers implements AutoCloseable {
 		machine(name).forget();
 		this.machines.remove(name);
 		return VirtualMachine.boot(this.enclosure, Image.kernel(this.platform), disk(name), this.network.tap(name),
-				address, this.network.networkInterface(), watchdog);
+				address, this.network.networkInterface(name), watchdog);
 	}
 
 	/** Waits until the admin can reach a server. */

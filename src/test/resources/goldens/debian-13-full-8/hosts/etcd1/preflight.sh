@@ -32,9 +32,12 @@ addresses=$(ip -4 -o addr show | awk '$2 != "lo" { print $4 " on " $2 }' | paste
 if ! ip -4 -o addr show | grep -qF ' 192.0.2.21/'; then
 	complain "this host does not have the address 192.0.2.21, only $addresses. Enter the correct address in the advisor and regenerate the files, or run this script on the right host"
 else
-	own=$(ip -4 route get 192.0.2.11 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')
-	[ -z "$own" ] || [ "$own" = 192.0.2.21 ] ||
-		complain "this host connects to the other hosts from $own, but they only accept 192.0.2.21. Make that address the first one on its interface"
+	address=192.0.2.21
+	# A second address or network card in the same subnet can take over the route.
+	peer=$(printf '%s\n' 192.0.2.11 192.0.2.12 192.0.2.13 | grep -vxF "$address" | head -n 1)
+	own=$(ip -4 route get "$peer" 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')
+	[ -z "$own" ] || [ "$own" = "$address" ] ||
+		complain "this host connects to the other hosts from $own, but they only accept $address. Make that address the first one on its interface, and route the cluster's subnet through it"
 fi
 
 # If /etc/pg-ha doesn't exist yet, any files at the cluster's paths belong to another installation.
@@ -77,9 +80,29 @@ if [ ! -d "$claim" ]; then
 		/etc/systemd/journald.conf.d/60-pg-ha.conf \
 		/etc/systemd/system/etcd.service.d/pg-ha-sandbox.conf \
 		; do
-		[ ! -e "$file" ] || shipped "$file" || complain "$file belongs to another installation: move it elsewhere, or use another host"
+		remedy="move it elsewhere, or use another host"
+		[ ! -e "$file" ] || shipped "$file" || complain "$file belongs to another installation: $remedy"
 	done
 fi
+if ! [ -d "$claim" ] && findmnt --fstab --mountpoint /var/lib/etcd >/dev/null 2>&1 && ! mountpoint -q /var/lib/etcd; then
+	complain "the disk for /var/lib/etcd is in /etc/fstab but isn't mounted, so it would hide the data after a reboot: run mount /var/lib/etcd"
+fi
+
+# start_dates FOLDER: prints when each certificate in a host's folder becomes valid.
+start_dates() {
+	for file in "$1"/etc/pg-ha/tls/* "$1"/etc/pgbackrest/own.pem; do
+		openssl x509 -noout -startdate -in "$file" 2>/dev/null || true
+	done
+}
+
+check_clock() {
+	start=$(echo "$1" | grep -o '[A-Z][a-z][a-z] [0-9 :]* GMT' | date -f - +%s | sort -n | tail -n 1)
+	[ -z "$start" ] || [ "$(date +%s)" -ge "$start" ] ||
+		complain "this host's clock says $(date -u '+%F %R') UTC, but its certificates are only valid from $(date -ud "@$start" '+%F %R'): correct the clock, for example with timedatectl set-ntp true"
+}
+
+# site.yml passes the dates, because it hasn't copied the certificates yet.
+check_clock "${4:-$(start_dates "$(dirname "$0")")}"
 
 # The files were written for these versions. In other versions, the same setting might mean something
 # else.
@@ -123,9 +146,10 @@ if [ ! -d "$claim" ]; then
 	# The cluster's ports must be free. Other checks cover the programs that the cluster itself uses.
 	for port in 2379 2380; do
 		listener=$(ss -Hltnp "sport = :$port" | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1)
+		remedy="stop that program, or use another host"
 		case $listener in
 		"" | etcd | patroni | haproxy | keepalived) ;;
-		*) complain "port $port is used by $listener: stop that program, or use another host" ;;
+		*) complain "port $port is used by $listener: $remedy" ;;
 		esac
 	done
 fi

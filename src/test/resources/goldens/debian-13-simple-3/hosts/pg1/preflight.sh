@@ -32,14 +32,19 @@ addresses=$(ip -4 -o addr show | awk '$2 != "lo" { print $4 " on " $2 }' | paste
 if ! ip -4 -o addr show | grep -qF ' 192.0.2.11/'; then
 	complain "this host does not have the address 192.0.2.11, only $addresses. Enter the correct address in the advisor and regenerate the files, or run this script on the right host"
 else
-	own=$(ip -4 route get 192.0.2.12 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')
-	[ -z "$own" ] || [ "$own" = 192.0.2.11 ] ||
-		complain "this host connects to the other hosts from $own, but they only accept 192.0.2.11. Make that address the first one on its interface"
+	address=192.0.2.11
+	# A second address or network card in the same subnet can take over the route.
+	peer=$(printf '%s\n' 192.0.2.11 192.0.2.12 192.0.2.13 | grep -vxF "$address" | head -n 1)
+	own=$(ip -4 route get "$peer" 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')
+	[ -z "$own" ] || [ "$own" = "$address" ] ||
+		complain "this host connects to the other hosts from $own, but they only accept $address. Make that address the first one on its interface, and route the cluster's subnet through it"
 fi
 
 # If /etc/pg-ha doesn't exist yet, any files at the cluster's paths belong to another installation.
 # Unmodified package files are the exception.
 claim=/etc/pg-ha
+interface='eth0'
+
 record="cluster main, simple design, TLS, VIP 192.0.2.100/24 on eth0, router 100"
 known=$(cat "$claim/claim" 2>/dev/null || true)
 # The first release didn't write a claim file. That release had no TLS, and the other values can be
@@ -129,9 +134,34 @@ if [ ! -d "$claim" ]; then
 		/etc/systemd/system/keepalived.service.d/pg-ha.conf \
 		/etc/systemd/system/keepalived.service.d/pg-ha-order.conf \
 		; do
-		[ ! -e "$file" ] || shipped "$file" || complain "$file belongs to another installation: move it elsewhere, or use another host"
+		remedy="move it elsewhere, or use another host"
+		[ ! -e "$file" ] || shipped "$file" || complain "$file belongs to another installation: $remedy"
 	done
 fi
+# Before the installation, a folder that isn't a mount point might not exist.
+disk_of() { stat -Lc %d "$1" 2>/dev/null || stat -Lc %d /var/lib; }
+shares_disk() { [ "$(disk_of "$1")" = "$(disk_of "$2")" ]; }
+if ! [ -d "$claim" ] && findmnt --fstab --mountpoint /var/lib/postgresql >/dev/null 2>&1 && ! mountpoint -q /var/lib/postgresql; then
+	complain "the disk for /var/lib/postgresql is in /etc/fstab but isn't mounted, so it would hide the data after a reboot: run mount /var/lib/postgresql"
+elif ! [ -d "$claim" ] && shares_disk /var/lib/postgresql /var/lib && [ "$(df -Pm /var/lib | awk 'END { print $2 }')" -lt 945000 ]; then
+	note "no disk is mounted at /var/lib/postgresql, and the system disk has less than the estimated 1050 GB. If you have a disk for it, move that folder's files there while its services are stopped"
+fi
+
+# start_dates FOLDER: prints when each certificate in a host's folder becomes valid.
+start_dates() {
+	for file in "$1"/etc/pg-ha/tls/* "$1"/etc/pgbackrest/own.pem; do
+		openssl x509 -noout -startdate -in "$file" 2>/dev/null || true
+	done
+}
+
+check_clock() {
+	start=$(echo "$1" | grep -o '[A-Z][a-z][a-z] [0-9 :]* GMT' | date -f - +%s | sort -n | tail -n 1)
+	[ -z "$start" ] || [ "$(date +%s)" -ge "$start" ] ||
+		complain "this host's clock says $(date -u '+%F %R') UTC, but its certificates are only valid from $(date -ud "@$start" '+%F %R'): correct the clock, for example with timedatectl set-ntp true"
+}
+
+# site.yml passes the dates, because it hasn't copied the certificates yet.
+check_clock "${4:-$(start_dates "$(dirname "$0")")}"
 
 # The files were written for these versions. In other versions, the same setting might mean something
 # else.
@@ -186,9 +216,10 @@ if [ ! -d "$claim" ]; then
 	for port in 5432 8008 2379 2380; do
 		listener=$(ss -Hltnp "sport = :$port" | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1)
 		[ "$port" != 5432 ] || continue
+		remedy="stop that program, or use another host"
 		case $listener in
 		"" | etcd | patroni | haproxy | keepalived) ;;
-		*) complain "port $port is used by $listener: stop that program, or use another host" ;;
+		*) complain "port $port is used by $listener: $remedy" ;;
 		esac
 	done
 fi
@@ -225,8 +256,11 @@ other_postgresql() {
 	done
 	find -L /var/lib/postgresql /var/lib/pgsql -maxdepth 3 -name PG_VERSION ! -path '/var/lib/postgresql/17/patroni/*' \
 		-printf "%h contains data: $instead. If you don't need the data, delete that folder\n" 2>/dev/null || true
-	[ -z "$(ls -A /var/lib/postgresql/17/patroni 2>/dev/null)" ] ||
+	if [ -n "$(find /var/lib/postgresql/17/patroni/ -mindepth 1 -maxdepth 1 ! -name lost+found 2>/dev/null)" ]; then
 		echo "/var/lib/postgresql/17/patroni contains data from an earlier cluster: delete it, or use another host if you might need it"
+	elif [ -e /var/lib/postgresql/17/patroni/lost+found ] || mountpoint -q /var/lib/postgresql/17/patroni; then
+		echo "/var/lib/postgresql/17/patroni is the top folder of a disk, but Patroni must be able to create and rename it: mount that disk at /var/lib/postgresql instead"
+	fi
 }
 # One server can match several checks, and the first one names it best.
 other=$(other_postgresql | sed -n 1p)
@@ -304,6 +338,20 @@ fi
 [ "$disk" -ge 46080 ] ||
 	note "the disk for /var/lib/postgresql has $disk MB, but the PostgreSQL settings assume 50 GB for WAL alone: $advice, or WAL can fill the disk and stop the leader"
 
+# At logout, systemd deletes the shared memory of an account that isn't a system account. New connections then fail,
+# and Patroni doesn't notice (PostgreSQL manual, "systemd RemoveIPC").
+keeps_shared_memory() {
+	if removes=$(busctl get-property org.freedesktop.login1 /org/freedesktop/login1 org.freedesktop.login1.Manager RemoveIPC 2>/dev/null); then
+		[ "$removes" = "b false" ]
+	else
+		systemd-analyze cat-config systemd/logind.conf 2>/dev/null | tr -d ' \t' | grep '^RemoveIPC=' | tail -n 1 | grep -Eqi '=(no|false|off|0)$'
+	fi
+}
+if uid=$(id -u postgres 2>/dev/null) && [ "$uid" -ge 1000 ] && ! keeps_shared_memory; then
+	problem="postgres is an ordinary account here (UID $uid), so its logout would block new connections: set RemoveIPC=no under [Login] in /etc/systemd/logind.conf, and run systemctl restart systemd-logind"
+	if [ -e /var/lib/postgresql/17/patroni/PG_VERSION ]; then note "$problem"; else complain "$problem"; fi
+fi
+
 vip_holder() {
 	command -v python3 >/dev/null || { note "without python3, nothing checks that the VIP is free"; return; }
 	python3 - "$@" <<'PROBE'
@@ -361,12 +409,12 @@ PROBE
 
 # With the wrong interface, the network wouldn't learn that the VIP has moved. With the wrong prefix length, the host
 # would use the VIP as its source address.
-ours="192.0.2.11/24 on eth0"
+ours="192.0.2.11/24 on ${interface:-any interface}"
 case ", $addresses," in
 *", $ours,"*)
 	# Another machine might already be using the VIP. When you replace a failed host, it is normal for another cluster
 	# host to have the VIP. An ARP probe (RFC 5227) doesn't affect the machine that has the address.
-	holder=$([ "$known" = "$record" ] || [ "$purpose" = reshape ] || vip_holder eth0 192.0.2.100 192.0.2.11 192.0.2.12 192.0.2.13)
+	holder=$([ "$known" = "$record" ] || [ "$purpose" = reshape ] || vip_holder "$interface" 192.0.2.100 192.0.2.11 192.0.2.12 192.0.2.13)
 	[ -z "$holder" ] || complain "the VIP 192.0.2.100 is already used by the machine with the MAC address $holder: enter a free address and regenerate the files"
 	;;
 *)

@@ -1,0 +1,10 @@
+@param dev.pghaadvisor.bundle.Cluster cluster
+Mount the disks before you install. A large enough system disk also works, except where the table says "separate".
+
+| hosts | mount point | estimated size |
+|---|---|---|
+@for(var entry : cluster.disks().entrySet())
+!{var disk = entry.getKey();}
+!{var use = switch (disk.role()) { case POSTGRESQL -> "for data and WAL"; case ETCD -> "of SSD for etcd"; case PGBACKREST -> "for backups"; default -> "of SSD"; };}
+| ${String.join(", ", entry.getValue())} | `${disk.folder()}` | ${disk.sizeGb()} GB ${use}${disk.separate() ? ", on a separate disk" : ""} |
+@endfor

@@ -125,12 +125,10 @@
         - name: Compare the source with the cluster
           ansible.builtin.command:
             argv: "{{ ['/usr/local/sbin/pg-ha-import', 'check', method | default('')] + pg_ha_overrides.split() }}"
-            stdin: |
-              inventory {{ (lookup('ansible.builtin.file', pg_ha_inputs | select('file') | first) | from_yaml).inventory | to_json }}
-              {% for member in groups.postgresql %}
-              {{ hostvars[member].described.stdout }}
-              {% endfor %}
+            # Before 2.19, Ansible converts JSON text unless the last filter is string or to_json (STRING_TYPE_FILTERS).
+            stdin: "{{ (groups.postgresql | map('extract', hostvars, ['described', 'stdout']) | list + [pg_ha_fields]) | join('\n') | string }}"
           vars:
+            pg_ha_fields: "inventory {{ (lookup('ansible.builtin.file', pg_ha_inputs | select('file') | first) | from_yaml).inventory | to_json }}"
             # interim/ and second/ share the answers of the folder above.
             pg_ha_inputs: ["{{ inventory_dir }}/generated-from.yaml", "{{ inventory_dir | dirname }}/generated-from.yaml"]
           register: checked

@@ -70,7 +70,7 @@ class OldAnsibleIT {
 	void programsReceiveJsonFromASingleHost() throws IOException {
 		Map<String, Object> variables = new HashMap<>(
 				Map.of("ansible_connection", "local", "ansible_python_interpreter", "{{ ansible_playbook_python }}",
-						"request", new Yaml().<Object>load(JSON)));
+						"request", new Yaml().<Object>load(JSON), "pg_ha_fields", "inventory {}"));
 		List.of("described", "packed", "state").forEach((name) -> variables.put(name, Map.of("stdout", JSON)));
 		List<Object> tasks = new ArrayList<>();
 		inputs().filter((input) -> input.matches("(?s).*\\b(request|described|packed|state)\\b.*"))

@@ -58,6 +58,11 @@ public final class Continuation {
 			throw new InvalidInventoryException(List
 				.of(new InputError(Built.DESIGN, Messages.text("change.stays-full"), List.of(Design.FULL.id()))));
 		}
+		if (design.equals(Design.SIMPLE.id()) && running.shape().design() == Design.SIMPLE
+				&& inventory.containsKey(InventoryFields.FORMER_DESIGN.id())
+				&& String.valueOf(inventory.get("size")).startsWith(Design.FULL.id())) {
+			removeHaproxy(inventory);
+		}
 		inventory.putAll(Built.of(running.shape()).toMap());
 		if (Built.isIn(request.inventory()) && !request.inventory().containsKey("entry")
 				&& running.shape().entry() == ClientAccess.KEEPALIVED) {
@@ -153,6 +158,25 @@ public final class Continuation {
 		if (leftOpen || typed.equalsIgnoreCase(InterfaceName.AUTO.value())) {
 			inventory.put(field, running.value());
 		}
+	}
+
+	/** Takes back what a pending move to the full design wrote into the file. */
+	private static void removeHaproxy(Map<String, Object> inventory) {
+		inventory.remove(InventoryFields.FORMER_DESIGN.id());
+		for (String field : List.of(HOSTS, InventoryFields.STANDBY_HOSTS.id())) {
+			if (inventory.get(field) instanceof List<?> hosts) {
+				inventory.put(field, hosts.stream().map(Continuation::withoutHaproxy).toList());
+			}
+		}
+	}
+
+	private static Object withoutHaproxy(Object host) {
+		if (host instanceof Map<?, ?> fields && fields.get(StatedRoles.FIELD) instanceof List<?> roles) {
+			Map<Object, Object> changed = new LinkedHashMap<>(fields);
+			changed.put(StatedRoles.FIELD, roles.stream().filter((role) -> !Role.HAPROXY.id().equals(role)).toList());
+			return changed;
+		}
+		return (host instanceof String line) ? line.replace("+haproxy", "") : host;
 	}
 
 	/**

@@ -102,6 +102,18 @@ class PendingChangeTests {
 		assertThat(folder.path().resolve("former")).doesNotExist();
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { SCRIPT, SITES })
+	void theDesignFieldAloneTakesBackAPendingMove(String kind) throws IOException {
+		Folder folder = installed(kind);
+		String first = folder.read("generated-from.yaml");
+		folder.edit(" design: simple", " design: full");
+		folder.bundle(0);
+		folder.edit(" design: full", " design: simple");
+		assertThat(folder.bundle(0)).startsWith("An earlier change").isEqualTo(folder.bundle(0));
+		assertThat(folder.read("generated-from.yaml")).isEqualTo(first);
+	}
+
 	@Test
 	void aChangeWithoutAHostFileIsPendingToo() throws IOException {
 		Folder folder = installed(SCRIPT);

@@ -104,6 +104,8 @@ final class Phrasebook {
 	void learnFormat(String english, String other) {
 		if (!english.contains("{")) {
 			learn(english, other);
+			// The hosts form ends each error with a full stop.
+			this.sentences.putIfAbsent(english + ".", other + ".");
 			return;
 		}
 		String[] ours = SENTENCE_BOUNDARY.split(english);

@@ -30,6 +30,12 @@ class PhrasebookTests {
 	}
 
 	@Test
+	void anErrorIsTranslatedWithTheFullStopThatAFormAdds() {
+		this.book.learnFormat("Choose a host", "Wählen Sie einen Host");
+		assertThat(this.book.translate("Choose a host.")).isEqualTo("Wählen Sie einen Host.");
+	}
+
+	@Test
 	void translatesPlaceholdersExceptNames() {
 		assertThat(this.book.translate("Build it with 3 hosts: host, pg1."))
 			.isEqualTo("Bauen Sie es mit 3 Hosts: host, pg1.");

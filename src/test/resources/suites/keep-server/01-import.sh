@@ -12,6 +12,8 @@ says '^exit 0' cat ~/preview
 [ -d interim/former ]
 bash -ec "$(sed -n 's/^    (/(/p' ~/preview)" 2>&1
 [ ! -e interim/former ]
+# The restart for max_connections has moved the leader.
+leads "$first" || interim play switchover.yml -e to="$first"
 [ "$(old_sql 'SELECT pg_postmaster_start_time()')" = "$started" ]
 interim import | tee ~/checked
 says 'Ready to copy' cat ~/checked

@@ -66,7 +66,7 @@ class OneReportTests {
 		List<String> counts = new ArrayList<>();
 		for (String kind : kinds.split(" ")) {
 			byte[] zip = this.mvc.get()
-				.uri("/advice/bundle.zip?derive=all&" + answer + "&files=" + kind)
+				.uri("/advice/bundle.zip?version=2&" + answer + "&files=" + kind)
 				.exchange()
 				.getResponse()
 				.getContentAsByteArray();

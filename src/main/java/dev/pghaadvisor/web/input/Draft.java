@@ -41,9 +41,6 @@ public record Draft(GivenAnswers given, HostTable table, AssumptionForm assumpti
 	 */
 	public Map<String, String> forFiles() {
 		Map<String, String> parameters = this.given.forFiles();
-		if (!this.given.carried().containsKey(RequestVersion.KEY)) {
-			parameters.remove(RequestVersion.KEY);
-		}
 		parameters.putAll(this.assumptions.carried());
 		return parameters;
 	}
@@ -59,7 +56,11 @@ public record Draft(GivenAnswers given, HostTable table, AssumptionForm assumpti
 	/** The fields that a form adds to the answers, because they stay out of URLs. */
 	public Map<String, String> besideLink() {
 		Map<String, String> fields = fields();
-		fields.keySet().removeAll(forFiles().keySet());
+		Map<String, String> parameters = forFiles();
+		if (!this.given.carried().containsKey(RequestVersion.KEY)) {
+			parameters.remove(RequestVersion.KEY);
+		}
+		fields.keySet().removeAll(parameters.keySet());
 		return fields;
 	}
 

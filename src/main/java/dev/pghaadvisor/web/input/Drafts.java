@@ -46,8 +46,9 @@ public class Drafts {
 	}
 
 	public Draft ofLink(GivenAnswers given, MultiValueMap<String, String> query) {
-		return draft(given.inLatestVersion(), HostTable.of(new LinkedMultiValueMap<>()), query,
-				this.advisor.consult(given.onPage(), given.built()), List.of());
+		GivenAnswers latest = given.inLatestVersion();
+		return draft(latest, HostTable.of(new LinkedMultiValueMap<>()), query,
+				this.advisor.consult(latest.onPage(), latest.built()), List.of());
 	}
 
 	public Draft ofForm(MultiValueMap<String, String> form) {

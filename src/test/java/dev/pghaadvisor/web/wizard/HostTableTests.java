@@ -56,6 +56,15 @@ class HostTableTests {
 		return fields;
 	}
 
+	@Test
+	void anEmptyFormShowsTheInterfaceThatItsFilesGet() {
+		assertThat(this.mvc.get().uri("/advice/hosts?derive=all")).bodyText()
+			.containsSubsequence("id=\"databaseMemoryGb\"", "id=\"optional\"", "id=\"interface\"", "Default: auto")
+			.doesNotContain("Default: eth0");
+		assertThat(Forms.post(this.mvc, "/advice/files", "derive", "all", "version", "2")).redirectedUrl()
+			.contains("version=2");
+	}
+
 	private MvcTestResult submit(Map<String, String> fields) {
 		return paste("",
 				fields.entrySet()

@@ -59,7 +59,7 @@ class ResultsPageTests {
 			.flatMap((step) -> step.figures().stream())
 			.toList();
 		assertThat(Pattern.compile("(?m)(^==> .*\\n)+").matcher(Files.readString(Path.of("README.md"))).results())
-			.hasSize(2)
+			.hasSize(3)
 			.allSatisfy((quote) -> assertThat(printed)
 				.anySatisfy((figure) -> assertThat(figure).contains(quote.group().lines().toList())));
 	}

@@ -47,7 +47,7 @@ ${Cluster.indented(cluster.ofFirstHost("host/distribution"))}
 @if(cluster.keepalived())
 @template.keepalived.probe(host = cluster.hosts().get(0))
 @endif
-@template.host.clock()
+@template.host.clock(tls = cluster.tls())
 check_host() {
 ${Cluster.indented(cluster.ofFirstHost("host/source_address"))}
 	check_clock "$(start_dates "$folder")"

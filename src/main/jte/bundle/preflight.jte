@@ -79,7 +79,7 @@ if [ ! -d "$claim" ]; then
 	done
 fi
 @template.host.disks(host = host.view(), installed = "[ -d \"$claim\" ]")
-@template.host.clock()
+@template.host.clock(tls = host.view().tls())
 # site.yml passes the dates, because it hasn't copied the certificates yet.
 check_clock "@raw${4:-$(start_dates "$(dirname "$0")")}@endraw"
 @for(String lines : host.each(Snippet.PREFLIGHT))

@@ -47,7 +47,7 @@ class SmallZipTests {
 	 * postgresql-common, and the frameworks' own files.
 	 */
 	private static final Pattern ELSEWHERE = Pattern
-		.compile("(ha|api|config|rewind|settings)[.]py|database[.]yml|apt[.]postgresql[.]org[.]sh");
+		.compile("(ha|api|config|rewind|settings|manage)[.]py|database[.]yml|apt[.]postgresql[.]org[.]sh");
 
 	/**
 	 * The lines that only the full bundle's programs need, and the playbooks' way to the

@@ -25,7 +25,8 @@ import org.springframework.web.server.ResponseStatusException;
 class ManualController {
 
 	private static final List<String> PAGES = List.of("guide", "simple-or-full", "operate", "change", "backups",
-			"import", "sites", "hosts", "reference", "review", "run", "limits", "forecast", "decisions", "upgrade", "contributing");
+			"import", "sites", "hosts", "reference", "review", "run", "limits", "forecast", "decisions", "upgrade",
+			"contributing");
 
 	@GetMapping("/manual/{name:[a-z-]+[.]md}")
 	String page(@PathVariable String name, Model model) throws IOException {

@@ -149,7 +149,7 @@ fi
 
 # start_dates FOLDER: prints when each certificate in a host's folder becomes valid.
 start_dates() {
-	for file in "$1"/etc/pg-ha/tls/* "$1"/etc/pgbackrest/own.pem; do
+	for file in "$1"/etc/pg-ha/tls/* "$1"/etc/pgbackrest/*.pem; do
 		openssl x509 -noout -startdate -in "$file" 2>/dev/null || true
 	done
 }

@@ -128,6 +128,7 @@ Once the replicas stream again and have caught up, return to strict mode:
 
 ## What is left to you
 
+- To change the cluster, edit `answers.yaml`, and run the advisor's `bundle` command here. A folder `former/` means that its printed commands haven't finished.
 @if(cluster.addOns().backedUp())
 - Watch the backups with `su - postgres -c 'pgbackrest info'`, and practise a [restore](https://pgbackrest.org/user-guide${el ? "-rhel" : ""}.html#restore) on a spare host. Without `secrets/backup-passphrase`, nobody can restore them.
 - If `${dev.pghaadvisor.component.addon.Backups.STATE}/gap` appears, WAL was dropped to keep the disk from filling. Fix the repository, take a backup and delete that file.

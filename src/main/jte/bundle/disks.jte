@@ -1,5 +1,5 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
-Mount the disks before you install. A large enough system disk also works, except where the table says "separate".
+Mount the disks before you install. A large enough system disk also works${cluster.disks().keySet().stream().anyMatch((one) -> one.separate()) ? ", except where the table says \"separate\"" : ""}.
 
 | hosts | mount point | estimated size |
 |---|---|---|

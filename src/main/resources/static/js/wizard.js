@@ -12,6 +12,8 @@
 
   const on = (event, listener) => document.addEventListener('htmx:' + event, listener);
 
+  // An update can start after a click on a button, whose address htmx would then use instead of the form's.
+  on('configRequest', ({ detail }) => { detail.path = detail.elt.getAttribute('action'); });
   on('afterRequest', (event) => event.detail.successful && say(null));
   // An answer can unfold another question. After that, the user can fold it again.
   const unfolded = () => [...document.querySelectorAll('.unfolded')].map((state) => state.closest('details'));

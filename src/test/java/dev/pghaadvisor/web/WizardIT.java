@@ -62,6 +62,18 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
+	void aLateUpdateIgnoresTheButtonThatHasTheFocus() {
+		Page page = open(desktop());
+		page.navigate("/advisor");
+		page.getByText("Show the recommendation").focus();
+
+		Response update = page.waitForResponse((response) -> response.request().headers().containsKey("hx-request"),
+				() -> page.dispatchEvent("#questions", "change"));
+
+		assertThat(update.url()).contains("/advisor?");
+	}
+
+	@Test
 	@Exhaustive
 	void createsABundleForThreeRealHostsWithNineInputs() {
 		Page page = open(desktop().setAcceptDownloads(true));

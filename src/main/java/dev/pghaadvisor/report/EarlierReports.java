@@ -27,6 +27,9 @@ final class EarlierReports {
 	/** The last schema that templates/report/earlier-document.html lays out. */
 	static final int LAST_WITHOUT_OPENING = 15;
 
+	/** The last schema whose browser tab showed the headline. */
+	static final int LAST_WITH_HEADLINE = 16;
+
 	static final String WHOSE = "These times apply to an application that opens new connections. Replaying WAL takes extra time. "
 			+ "A connection pool might need up to 8 s more (HikariCP backs off after errors).";
 

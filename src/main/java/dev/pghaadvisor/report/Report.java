@@ -181,6 +181,11 @@ public interface Report {
 		return (opening != null) ? opening.title() : Message.plain(headline());
 	}
 
+	/** The verdict in the browser's tab. */
+	default Message tabTitle() {
+		return title();
+	}
+
 	default Brief brief() {
 		return new Brief(this);
 	}

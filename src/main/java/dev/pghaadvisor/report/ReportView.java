@@ -191,6 +191,11 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return this.schema <= EarlierReports.LAST_WITHOUT_OPENING;
 	}
 
+	@Override
+	public Message tabTitle() {
+		return (this.schema <= EarlierReports.LAST_WITH_HEADLINE) ? Message.plain(this.headline) : title();
+	}
+
 	/** The template that lays this report out. */
 	public String layout() {
 		return (this.schema <= EarlierReports.LAST_SCHEMA) ? "report/earlier"

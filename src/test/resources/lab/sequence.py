@@ -28,7 +28,7 @@ PATIENCE = 40
 LASTING, BROKEN_LINK = 30, 20
 REMEDY = re.compile(
     r"On (?P<host>a database host|[\w-]+), run:\s+(?P<command>.+)"
-    r"|Run (?P<program>pg-ha-[\w -]+?) on (?P<there>[\w-]+)[.]"
+    r"|Run (?P<program>(?:pg-ha-|hactl )[\w -]+?) on (?P<there>a database host|[\w-]+)[.]"
     r"|[Rr]un (?:ansible-playbook )?(?P<playbook>site[.]yml|reshape[.]yml -e really=yes)"
 )
 

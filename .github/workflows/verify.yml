@@ -17,3 +17,5 @@ jobs:
           java-version: "17"
           cache: maven
       - run: mvn -B -ntp verify
+      - name: Prove the rules
+        run: mvn -B -ntp surefire:test -Pexhaustive -Dtest=ProofsTests

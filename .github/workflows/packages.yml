@@ -1,0 +1,28 @@
+name: Packages
+on:
+  schedule:
+    - cron: "17 4 * * 1"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  packages:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { platform: ubuntu-24, image: "ubuntu:24.04" }
+          - { platform: ubuntu-26, image: "ubuntu:26.04" }
+          - { platform: rhel-9, image: "rockylinux/rockylinux:9" }
+          - { platform: rhel-10, image: "rockylinux/rockylinux:10" }
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: "17"
+          cache: maven
+      - run: mvn -B -ntp -Dmaven.test.skip package
+      - run: sudo env "PATH=$PATH" .ci/packages ${{ matrix.platform }} ${{ matrix.image }}

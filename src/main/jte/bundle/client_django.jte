@@ -1,11 +1,19 @@
 @param dev.pghaadvisor.bundle.EntryPoint entry
 !{var options = entry.libpqOptions("ca.crt");}
 # settings.py
+@if(entry.pooled())
+# Migrate with: MIGRATION_PORT=${entry.migrationPorts()} python manage.py migrate
+import os
+@endif
 DATABASES = {
     "default": {
         "ENGINE": "django.db.backends.postgresql",
         "HOST": "${entry.hosts()}",
+        @if(entry.pooled())
+        "PORT": os.environ.get("MIGRATION_PORT", "${entry.ports()}"),
+        @else
         "PORT": "${entry.ports()}",
+        @endif
         "NAME": "${entry.database()}",
         "USER": "${entry.user()}",
         "CONN_HEALTH_CHECKS": True,

@@ -12,8 +12,8 @@ import dev.pghaadvisor.text.Message;
 
 /**
  * "Connect your application": for each framework and driver, the settings that end a wait
- * for a dead host. Pages and zips show the same ones, and the lab's suite {@code clients}
- * runs them as printed.
+ * for a dead host. Pages and zips show the same ones, and the lab's suites
+ * {@code clients} and {@code migrations} run them as printed.
  *
  * @param notes what applies to every driver
  * @param drivers the snippets. Those with the same title belong together.
@@ -52,7 +52,7 @@ public record ClientSettings(List<Message> notes, List<Driver> drivers) {
 			notes.add(Message.of("connect.hosts"));
 		}
 		if (plan.shape().addOns().pooled()) {
-			notes.add(Message.of("connect.pooled"));
+			notes.add(Message.of("connect.migrations", entry.migrationPorts()));
 		}
 		return new ClientSettings(notes,
 				SECTIONS.stream()
@@ -73,6 +73,7 @@ public record ClientSettings(List<Message> notes, List<Driver> drivers) {
 				.then(Message.of("connect.laravel.note"));
 			case "rails" -> Message.of("connect.from-environment")
 				.then(Message.of("connect.rails.note"))
+				.then(Message.of("connect.rails.databases"))
 				.then((entry.targets().size() > 1) ? Message.of("connect.rails.hosts") : Message.NONE);
 			case "libpq" -> Message.of("connect.libpq.direct");
 			case "node" -> Message.of("connect.node.note").then(Message.of("connect.node.prisma"));

@@ -179,6 +179,23 @@ public record EntryPoint(ClusterPlan plan) {
 		return ports((site) -> site.write().port());
 	}
 
+	public boolean pooled() {
+		return this.plan.shape().addOns().pooled();
+	}
+
+	/**
+	 * Like {@link #ports()}, but past the pooler. A migration takes locks and changes
+	 * settings for its whole session.
+	 */
+	public String migrationPorts() {
+		return ports((site) -> site.unpooled().port());
+	}
+
+	/** Like {@link #jdbcUrl()}, but past the pooler. */
+	public String migrationJdbcUrl() {
+		return jdbcUrl((site) -> site.unpooled().port(), "primary");
+	}
+
 	private String hosts(ToIntFunction<ClusterPlan> port) {
 		return jdbcHosts(port).replaceAll(":\\d+", "");
 	}

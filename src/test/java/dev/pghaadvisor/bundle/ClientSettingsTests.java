@@ -59,7 +59,23 @@ class ClientSettingsTests {
 	@ParameterizedTest
 	@CsvSource({ "criticality=lab, 3", "drivers=multi-host, 20" })
 	void railsOutwaitsADeadHostInAList(String answers, int seconds) {
-		assertThat(snippet("rails", answers)).contains("\n  connect_timeout: " + seconds + "\n");
+		assertThat(snippet("rails", answers)).contains("\n    connect_timeout: " + seconds + "\n");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "pooler=transaction, 5000", "pooler=session&criticality=lab, 5432" })
+	void migrationsBypassThePooler(String answers, int port) {
+		assertThat(snippet("spring", answers)).contains("spring.flyway.url=jdbc:postgresql://192.0.2.100:" + port);
+		for (String framework : List.of("django", "rails", "laravel")) {
+			assertThat(snippet(framework, answers)).contains("Migrate with: MIGRATION_PORT=" + port + " ");
+			assertThat(snippet(framework, "pooler=none")).doesNotContain("MIGRATION_PORT");
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "encryption=plain, prefer", "pooler=none, require" })
+	void laravelGetsAnSslModeThatPgDumpAccepts(String answers, String mode) {
+		assertThat(snippet("laravel", answers)).contains("'sslmode' => '" + mode + "',");
 	}
 
 	private static String npgsql(String answers) {

@@ -7,14 +7,15 @@ case $1 in
 spring)
 	cp ../application.properties .
 	javac -cp '/srv/*' -proc:none -d . Shop.java ../KeepAliveSockets.java
-	exec java -Xmx192m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '.:/srv/*' shop.Shop --server.port="$2"
+	exec java -Xmx192m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '.:/srv/*' shop.Shop --server.port="$2" --spring.flyway.enabled=false
 	;;
 django)
 	cp ../settings.py .
 	exec python3 shop.py runserver --noreload "$2"
 	;;
 rails)
-	install -D ../database.yml config/database.yml
+	mkdir -p config
+	{ echo 'default: &default {}'; cat ../database.yml; } >config/database.yml
 	exec puma -e production -b "tcp://127.0.0.1:$2"
 	;;
 laravel)

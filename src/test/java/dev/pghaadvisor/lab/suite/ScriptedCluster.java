@@ -55,6 +55,7 @@ final class ScriptedCluster implements AutoCloseable {
 	private static final Pattern JARS = Pattern
 		.compile("(postgresql|HikariCP|slf4j-api|commons-logging|jspecify|jakarta.annotation-api"
 				+ "|micrometer-(observation|commons)|tomcat-embed-(core|el)|spring-(core|beans|context|aop|expression|jdbc|tx|web|webmvc)"
+				+ "|flyway-(core|database-postgresql)|spring-boot-flyway|jackson-(annotations|core|databind)"
 				+ "|spring-boot(-(autoconfigure|jdbc|sql|transaction|persistence|webmvc|web-server|servlet|tomcat|http-converter))?)"
 				+ "-\\d.*[.]jar");
 

@@ -1,0 +1,1 @@
+"""Django only finds migrations in a package."""

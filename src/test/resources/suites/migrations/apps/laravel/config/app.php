@@ -1,0 +1,2 @@
+<?php
+return ['providers' => (new Illuminate\Support\DefaultProviders)->toArray()];

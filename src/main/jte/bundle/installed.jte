@@ -13,7 +13,7 @@
 --%>@template.bundle.installed_row(cluster = cluster, names = "pg-ha-divergence", reason = "A timer has Patroni rewind a replica that is stuck after a failover")<%--
 --%>@template.bundle.installed_row(cluster = cluster, names = "pg-ha-certificates", reason = "A daily check fails 30 days before a certificate expires")<%--
 --%>@template.bundle.installed_row(cluster = cluster, names = "strict_mode", reason = "Makes a new leader wait for a replica from its first commit")<%--
---%>@template.bundle.installed_row(cluster = cluster, names = "pg-ha-strict", reason = "Has a crashed leader restart in place while fewer than two replicas stream, and lowers the lag limit while commits don't wait")<%--
+--%>@template.bundle.installed_row(cluster = cluster, names = "pg-ha-strict", reason = "Has a crashed leader restart in place while fewer than two replicas stream, lowers the lag limit while commits don't wait, and ends sessions that outlive a killed postmaster")<%--
 --%>@template.bundle.installed_row(cluster = cluster, names = "pg-ha-gate", reason = "Refuses writers at the standby's entry point, so that they try the other site")<%--
 --%>@template.bundle.installed_row(cluster = cluster, names = "pgbouncer pooler.sql pg-ha-pooler", reason = "Pools connections, and makes the pooler follow the member's role")<%--
 --%>@template.bundle.installed_row(cluster = cluster, names = "pgbackrest pg-ha-backup pg-ha-restore", reason = "Archives WAL, takes and checks the backups, and restores them")<%--

@@ -24,8 +24,8 @@ import org.springframework.web.server.ResponseStatusException;
 @Controller
 class ManualController {
 
-	private static final List<String> PAGES = List.of("guide", "simple-or-full", "operate", "reference", "review",
-			"run", "limits", "forecast", "decisions", "upgrade", "contributing");
+	private static final List<String> PAGES = List.of("guide", "simple-or-full", "operate", "change", "backups",
+			"import", "sites", "hosts", "reference", "review", "run", "limits", "forecast", "decisions", "upgrade", "contributing");
 
 	@GetMapping("/manual/{name:[a-z-]+[.]md}")
 	String page(@PathVariable String name, Model model) throws IOException {

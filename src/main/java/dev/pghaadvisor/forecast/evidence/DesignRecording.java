@@ -31,6 +31,9 @@ public record DesignRecording(String size, Map<String, String> answers, String l
 	/** The same driver with the settings that we recommend. */
 	public static final String TUNED = "tuned";
 
+	/** The one drill of the comparison that has no forecast, and so no scenario. */
+	public static final String BROKEN_LINK = "broken_link";
+
 	public DesignRecording {
 		Named.of(Footprint.class, size);
 		answers = Collections.unmodifiableMap(new LinkedHashMap<>(answers));
@@ -63,7 +66,9 @@ public record DesignRecording(String size, Map<String, String> answers, String l
 			List<Client> clients, List<String> broken) {
 
 		public Take {
-			Named.of(Scenario.class, scenario);
+			if (!scenario.equals(BROKEN_LINK)) {
+				Named.of(Scenario.class, scenario);
+			}
 			Run.seconds("repaired", repaired);
 			Run.seconds("ended", ended);
 			moments = List.copyOf(moments);

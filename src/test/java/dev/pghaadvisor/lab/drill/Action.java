@@ -15,6 +15,9 @@ public enum Action {
 	/** Drops packets from the peers to the host, but not the other way. */
 	DEAFEN, HEAR,
 
+	/** Drops only the leader's packets to the host, until {@link #HEAR}. */
+	LOSE_LEADER,
+
 	/** Drops packets from the host to its peers, but not the other way. */
 	MUTE, BE_HEARD,
 

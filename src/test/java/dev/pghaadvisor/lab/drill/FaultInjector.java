@@ -92,6 +92,8 @@ final class FaultInjector {
 			}
 			case DEAFEN -> this.servers.network()
 				.deafen(host, this.cluster.peers(host).stream().map(this.cluster::address).toList());
+			case LOSE_LEADER ->
+				this.servers.network().deafen(host, List.of(this.cluster.address(this.cluster.leader())));
 			case MUTE -> this.cluster.peers(host)
 				.forEach((peer) -> this.servers.network().deafen(peer, List.of(this.cluster.address(host))));
 			case HEAR -> this.servers.network().hear(host);

@@ -127,6 +127,9 @@ public final class Stage implements AutoCloseable {
 		cast.put(Target.MOST_OF_ETCD, most);
 		cast.put(Target.WAY_IN, (this.plan.shape().entry() != ClientAccess.KEEPALIVED) ? List.of()
 				: List.of(this.cluster.holder().orElseThrow(() -> new IllegalStateException("No host has the VIP"))));
+		List<String> wayIn = cast.get(Target.WAY_IN);
+		cast.put(Target.WAY_IN_OR_REPLICA,
+				(wayIn.isEmpty() || wayIn.contains(leader)) ? cast.get(Target.REPLICA) : wayIn);
 		return cast;
 	}
 
@@ -138,8 +141,8 @@ public final class Stage implements AutoCloseable {
 				this.cluster.mustBecome(() -> this.cluster.etcdLeader().isPresent(), 30, "etcd has a leader");
 				yield List.of(this.cluster.etcdLeader().orElseThrow());
 			}
-			case CURRENT_LEADER, CURRENT_ETCD_LEADER, LEADER, REPLICA, WITNESS, LEADER_SITE, WAY_IN, ETCD_LEADER,
-					MOST_OF_ETCD, EVERY_HOST, EVERY_OTHER_HOST, CLIENT ->
+			case CURRENT_LEADER, CURRENT_ETCD_LEADER, LEADER, REPLICA, WITNESS, LEADER_SITE, WAY_IN, WAY_IN_OR_REPLICA,
+					ETCD_LEADER, MOST_OF_ETCD, EVERY_HOST, EVERY_OTHER_HOST, CLIENT ->
 				throw new IllegalStateException(target + " is not one that is looked up once");
 		};
 	}

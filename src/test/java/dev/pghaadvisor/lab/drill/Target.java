@@ -26,6 +26,11 @@ enum Target {
 	/** The host that has the VIP. */
 	WAY_IN,
 
+	/**
+	 * The host that has the VIP, or a replica if no other host than the leader has it.
+	 */
+	WAY_IN_OR_REPLICA,
+
 	ETCD_LEADER,
 
 	/** The etcd leader after a fault on another member. */

@@ -127,6 +127,7 @@ class DesignsIT {
 			Stream.of(Scenario.LEADER_POWEROFF, Scenario.LEADER_PEERCUT)
 				.forEach((scenario) -> drills.add(Drill.of(scenario).times(RUNS).withWaitingClient(true)));
 		}
+		drills.add(Drill.held(DesignRecording.BROKEN_LINK).times(RUNS).withWaitingClient(false));
 		return drills;
 	}
 

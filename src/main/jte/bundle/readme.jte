@@ -113,6 +113,7 @@ Test a failover before you go live (2–5 minutes). **This resets the leader's h
 @endif
 @template.bundle.playbooks(cluster = cluster)
 
+@template.bundle.automatic(cluster = cluster)
 @template.bundle.installed(cluster = cluster)
 
 ## Next

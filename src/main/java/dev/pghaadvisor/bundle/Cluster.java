@@ -56,6 +56,11 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 		return plan.upwards().stream().map((part) -> all.get(all.indexOf(part))).toList();
 	}
 
+	/** Whether any host gets a file with this text in its path. */
+	public boolean installs(String part) {
+		return this.hosts.stream().anyMatch((host) -> host.installs(part));
+	}
+
 	/** Renders each component's template for a snippet, in start order. */
 	public List<String> each(Snippet snippet) {
 		return Templates.snippets(this.components.stream().map(Component::id).toList(), snippet,

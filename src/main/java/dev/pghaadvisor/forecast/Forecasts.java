@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Forecasts {
 
 	/** Version of the formulas, saved in each lab recording. */
-	public static final String MODEL = "10";
+	public static final String MODEL = "11";
 
 	/**
 	 * The longest time that a pool waits between connection attempts, in seconds.
@@ -42,13 +42,19 @@ public final class Forecasts {
 	static final int REPLICA_RETRY = 5;
 
 	/**
-	 * The usual seconds that a switchover waits for each replica that confirms commits.
-	 * This figure and the next are fitted to runs on a busy machine.
+	 * The usual seconds that a switchover waits for the first replica that confirms
+	 * commits. It is fitted to the default cluster's runs on an idle machine.
 	 */
-	private static final int REPLICA_FOLLOWS = 4;
+	private static final double REPLICA_FOLLOWS_SWITCHOVER = 0.6;
 
-	/** The usual seconds that the first replica takes after a crash. */
-	private static final int REPLICA_FOLLOWS_CRASH = 2;
+	/**
+	 * The usual seconds that the first replica takes after a crash. This figure and the
+	 * next are fitted to runs on a busy machine.
+	 */
+	private static final double REPLICA_FOLLOWS_CRASH = 2;
+
+	/** The usual seconds for each further replica that confirms commits. */
+	private static final double NEXT_REPLICA_FOLLOWS = 4;
 
 	private static final List<Scenario> DECIDING = Stream.of(Event.values())
 		.flatMap((event) -> Stream.ofNullable(event.scenario()))
@@ -185,8 +191,8 @@ public final class Forecasts {
 
 	/** The wait for the confirming replicas after a switchover or a crash. */
 	private static Span following(Scenario scenario, int replicas) {
-		int first = (scenario == Scenario.SWITCHOVER) ? REPLICA_FOLLOWS : REPLICA_FOLLOWS_CRASH;
-		return new Span(0, first + (replicas - 1) * REPLICA_FOLLOWS, replicas * REPLICA_RETRY);
+		double first = (scenario == Scenario.SWITCHOVER) ? REPLICA_FOLLOWS_SWITCHOVER : REPLICA_FOLLOWS_CRASH;
+		return new Span(0, first + (replicas - 1) * NEXT_REPLICA_FOLLOWS, replicas * REPLICA_RETRY);
 	}
 
 	private static Forecast forecast(Scenario scenario, Shape shape, Outages outages, Outage outage) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -48,6 +49,28 @@ class ManualTests {
 		assertThat(bundle.files().keySet()).filteredOn((path) -> path.matches("hosts/[^/]+/.+/.+"))
 			.isNotEmpty()
 			.allSatisfy((path) -> assertThat(path).containsAnyOf(explained));
+	}
+
+	@ParameterizedTest
+	@MethodSource({ "bundles", "scriptZips" })
+	void theReadmeSaysWhatTurningOffEachOfOurUnitsCosts(Bundle bundle) {
+		Set<String> enabled = bundle.files()
+			.values()
+			.stream()
+			.filter((file) -> file.path().matches("hosts/[^/]+/etc/systemd/system/pg-ha-[^/]+"))
+			.filter((file) -> file.text().contains("[Install]"))
+			.map((file) -> file.path().replaceAll(".*/", ""))
+			.collect(Collectors.toSet());
+
+		assertThat(find("(?m)^\\| `(pg-ha-[^`]+)` \\| .+ \\| .+ \\|$", bundle.file("README.md").text()))
+			.map((row) -> row.group(1))
+			.isNotEmpty()
+			.containsExactlyInAnyOrderElementsOf(enabled);
+	}
+
+	static Stream<Named<Bundle>> scriptZips() {
+		return Stream
+			.of(bundle(Persona.WIKI, Map.of("platform", "rhel-9", "pooler", "transaction", "backups", "host")));
 	}
 
 	@ParameterizedTest

@@ -35,18 +35,10 @@ class RecordedEvidenceTests {
 			"debian-13-full-5", "debian-13-full-3", "debian-12-simple-3", "debian-12-full-8", "debian-14-simple-3",
 			"debian-14-full-3");
 
-	private static final String IDLE = "The wait of quorum commit is fitted to runs on a busy machine. On an idle one, the replica follows at once.";
-
 	/** Reasons for accepted failures, each for one run and one broken promise. */
 	private static final Map<String, String> EXCUSED = Map.ofEntries(Map.entry(
 			"debian-13-full-4w-preset-payments.json postgres_crash, run 1: the outage of 15.29 s is not within -0.2 to 13.6 s",
 			"Its formulas allowed for one confirming replica, and this cluster has two. Today's bound covers the run."),
-			Map.entry(
-					"debian-13-full-3-defaults.json switchover, run 1: the median of 3.59 s is more than 2.0 s from 7.1 s expected",
-					IDLE),
-			Map.entry(
-					"debian-13-full-8-preset-payments.json switchover, run 3: the median of 3.70 s is more than 2.0 s from 7.1 s expected",
-					IDLE),
 			Map.entry(
 					"debian-13-full-8-preset-shop.json restart_all, run 1: The cluster was not healthy again within 240 s.",
 					"In the first run, a replica replayed past the fork from the archive. That run had no pg-ha-divergence.timer yet."),

@@ -2,7 +2,7 @@
 @param ClusterChange change
 ${change.headline().english()}
 @template.change_values(title = "Your input", values = change.otherInputs())
-@template.change_list(title = "The playbooks can't do this", sentences = change.refusals())
+@template.change_list(title = "Why this can't be done", sentences = change.refusals())
 @template.change_values(title = "Settings", values = change.settings())
 @template.change_list(title = "On the hosts", sentences = change.actions())
 @template.change_list(title = "What clients notice", sentences = change.clients())

@@ -3,6 +3,7 @@
 @param dev.pghaadvisor.report.StartingFile file
 <%-- jte removes the indentation inside a loop, which YAML needs. --%>
 # Enter your answers and addresses, then run: java -jar pg-ha-advisor.jar bundle answers.yaml --output .
+# Add --files configs for an install script instead of Ansible.
 # Every question also takes not-sure. "Later" says what a new value does to a running cluster.
 version: 2
 answers:

@@ -1,13 +1,16 @@
+@import dev.pghaadvisor.plan.settings.Watchdog
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{boolean ansible = cluster.platform().installed();}
 !{boolean strict = cluster.plan().synchronous().strict();}
 !{boolean units = ansible || cluster.addOns().backedUp() || cluster.addOns().pooled();}
-@if(units || strict)
+!{boolean watchdog = cluster.plan().watchdog() != Watchdog.NONE;}
+!{boolean detects = cluster.installs("pg-ha-interface");}
+@if(units || strict || watchdog || detects)
 ## What acts by itself
 
 @endif
 @if(units)
-These units run beside Patroni. Each logs to `journalctl -u NAME.service`. To turn one off, run `systemctl disable --now` with its full name. ${ansible ? "The next `site.yml`" : "`systemctl enable --now`"} turns it on again.
+These units run beside Patroni. Each logs to the journal of the `.service` with its name, which `journalctl -u` shows. To turn one off, run `systemctl disable --now UNIT`. ${ansible ? "The next `site.yml`" : "`systemctl enable --now`"} turns it on again.
 
 | unit | what it does | if you turn it off |
 |---|---|---|
@@ -47,6 +50,14 @@ These units run beside Patroni. Each logs to `journalctl -u NAME.service`. To tu
 | `pg-ha-site-gate.service` | Refuses writers at the standby's entry point. | Clients can fail there instead of trying the other site. |
 @endif
 ${""}
+@endif
+@if(watchdog)
+**The watchdog** resets the leader's host if Patroni stalls. Patroni's journal says when it is armed. To turn it off, set its `mode` to `"off"` in Patroni's file, and reload Patroni. A leader whose Patroni hangs can then keep accepting writes after a failover.
+
+@endif
+@if(detects)
+**Before Keepalived starts,** `pg-ha-interface` writes the name of the interface with the host's address to `/etc/keepalived/interface.conf`. It logs to Keepalived's journal, and the VIP needs it.
+
 @endif
 @if(strict)
 **In strict mode,** Patroni's callback `strict_mode.sh` includes `strict_mode.conf` in `postgresql.base.conf`, so that a new leader waits for a replica from its first commit. Its errors go to Patroni's journal. To turn it off, delete `strict_mode.conf`, and reload Patroni. Two failures in a row can then lose commits.

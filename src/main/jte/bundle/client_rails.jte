@@ -6,6 +6,7 @@
 # config/database.yml. In Rails 8, replace only "primary", and keep the entries after it.
 @if(entry.pooled())
 # Migrate with: MIGRATION_PORT=${entry.migrationPorts()} bin/rails db:migrate
+# db:prepare also migrates, so give it that variable too, such as in bin/docker-entrypoint.
 @endif
 production:
   primary: &primary_production

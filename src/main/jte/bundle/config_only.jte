@@ -7,6 +7,7 @@
 !{var all = String.join(", ", cluster.hosts().stream().map(HostFiles::name).toList());}
 !{var psql = "PGPASSWORD=$(cat secrets/application) psql \"host=" + cluster.entryPoint().address() + " port=" + cluster.writePort() + " dbname=" + cluster.database() + " user=" + cluster.applicationUser() + " " + cluster.entryPoint().libpqTimeouts() + " target_session_attrs=read-write" + cluster.entryPoint().libpqTls() + "\"";}
 !{var patronictl = "patronictl -c " + platform.paths().patroni();}
+!{var withLogin = "sh -ac '. /etc/patroni_env.conf" + (cluster.existingEtcd() ? "; . /etc/patroni/etcd/environment" : "") + "; " + patronictl;}
 # ${cluster.name()}: PostgreSQL ${platform.postgresql()} on ${el ? "RHEL, Rocky or AlmaLinux " + platform.distribution().release() : platform.title()}
 
 @if(el)
@@ -79,7 +80,7 @@ sh install.sh finish
 ```
 
 @if(cluster.plan().watchdog() != Watchdog.NONE)
-**The watchdog resets the leader's host if Patroni stalls for ${cluster.plan().patroni().ttl() - Watchdog.MARGIN} s.** That command says whether it can be armed. A VM snapshot can cause such a stall, so disarm the watchdog with `patronictl pause` first, and run `patronictl resume` afterwards.
+**The watchdog resets the leader's host if Patroni stalls for ${cluster.plan().patroni().ttl() - Watchdog.MARGIN} s.** That command says whether it can be armed. A VM snapshot can cause such a stall, so disarm the watchdog with `${withLogin} pause'` first. Afterwards, repeat that with `resume` for `pause`.
 @endif
 ${""}
 
@@ -109,7 +110,7 @@ Give each application its driver's settings from [CONNECT.md](CONNECT.md). Other
 @if(!cluster.single())
 ## Two hosts accept writes
 
-@template.patroni.stale_leader(patronictl = "patronictl")
+@template.patroni.stale_leader(patronictl = patronictl)
 
 @endif
 @if(cluster.plan().synchronous().strict())
@@ -171,7 +172,7 @@ First move the leader on purpose. Writes pause for a few seconds, and the comman
 On ${cluster.firstDatabase()}:
 
 ```sh
-sh -ac '. /etc/patroni_env.conf${cluster.existingEtcd() ? "; . /etc/patroni/etcd/environment" : ""}; ${patronictl} switchover --force'
+${withLogin} switchover --force'
 ```
 
 Wait a minute, and then cut that leader's power in your hypervisor or at the plug. A shutdown would be too gentle. Another host should accept writes after about ${Math.round(forecast.expected())} s${cluster.plan().balancer() != null ? ", plus the time that your load balancer's probes take" : ""}. Turn the host on again, and it rejoins as a replica by itself.

@@ -11,7 +11,7 @@
 
 ${kept} (${server.host().address().value()}) is your existing server. At first, it only votes in etcd, beside its own PostgreSQL. You import its data into ${others}, and ${kept} then joins as a database host. The folder `${KeptServer.FOLDER}/` has the files for the time until then. **No playbook deletes or overwrites the old data directory.**
 
-${kept} must run ${cluster.platform().title()} and PostgreSQL ${major}, and have room for a second copy of the data. The commands assume Debian's cluster `${major}/main`, which `pg_lsclusters` shows. All hosts must meet the [requirements](INSTALL.md#before-you-start), except that ${kept} keeps its PostgreSQL.
+${kept} must run ${cluster.platform().title()} and PostgreSQL ${major}, and have room for a second copy of the data in `${home}`. The commands assume Debian's cluster `${major}/main`, which `pg_lsclusters` shows. All hosts must meet the [requirements](INSTALL.md#before-you-start), except that ${kept} keeps its PostgreSQL.
 
 @if(spare)
 **From the cutover until ${kept} has joined, ${others} has the only current copy, and nothing can fail over.** Commits don't wait for a replica in that time, so do steps 4 to 6 together.
@@ -38,13 +38,15 @@ ${kept} gets etcd, ${cluster.addOns().monitoring() ? "an exporter, " : ""}shorte
 
 ### Step 2: Check
 
+Enter your password, and the port that `pg_lsclusters` shows:
+
     echo 'host=${server.host().address().value()} port=5432 user=postgres password=SECRET' >secrets/source
     ansible-playbook import.yml
 
-Use the port that `pg_lsclusters` shows. [The check](#1-check) ends with one block of the settings, roles and local logins to carry over:
+[The check](#1-check) ends with one block of the settings, roles and local logins to carry over:
 
 1. Paste the block into `answers.yaml` in the folder above, below `inventory:`. Delete the old fields with the same names, because the block includes their entries.
-2. Run `java -jar pg-ha-advisor.jar bundle` there, and then the commands that it prints.
+2. Run `java -jar pg-ha-advisor.jar bundle` there, with the path to your copy of the advisor. Then run the commands that it prints.
 3. Repeat the check in `${KeptServer.FOLDER}/`.
 
 If you download a new zip instead, run `sh prepare.sh --from OLD_DIR/${KeptServer.FOLDER}` in its `${KeptServer.FOLDER}/`.
@@ -63,7 +65,7 @@ Read [what the cutover does](#3-cut-over) first. Writes stop until the applicati
 
     ansible-playbook import.yml -e stage=cutover -e really=yes
 
-**Repoint every application, including the jobs on ${kept} itself. The old address only seems to work.** After step 6, a client that still gets in there can write while ${kept} leads, and fails after the next failover.${cluster.keepalived() ? " The old address can't become the VIP." : ""}
+**Repoint every application, including the jobs on ${kept} itself. The old address only seems to work,** if it has port 5432. After step 6, a client that still gets in there can write while ${kept} leads, and fails after the next failover.${cluster.keepalived() ? " The old address can't become the VIP." : ""}
 
 **Way back:** the same `stage=back` reopens the old server, **without the writes since the cutover.**
 

@@ -8,6 +8,8 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.network.InterfaceName;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.report.StartingFile;
 import dev.pghaadvisor.request.Advised;
@@ -48,7 +50,8 @@ final class InitCommand implements Runnable {
 						+ presets.stream().map(Preset::id).collect(Collectors.joining(" or ")) + "."))
 				.answers());
 		}
-		ClusterPlan plan = Input.plan(Advised.of(advisor, new ClusterRequest(answers, Map.of(), null)));
+		ClusterPlan plan = Input.plan(Advised.of(advisor,
+				new ClusterRequest(answers, Map.of(InventoryFields.INTERFACE.id(), InterfaceName.AUTO.value()), null)));
 		Objects.requireNonNull(this.spec).commandLine().getOut().print(new StartingFile(plan).text());
 	}
 

@@ -40,6 +40,8 @@ public record Advised(Recommendation recommendation, List<String> notices, Bundl
 			"standby-lacks-hosts", "hosts-decide-the-size", "roles-decide-the-layout", "roles-lack-haproxy",
 			"roles-survive-one-failure", "config-files-only", "backups-need-a-host");
 
+	private static final String OPEN_METRICS = "Metrics are open to the hosts' subnets. Set monitoringCidrs to your Prometheus servers.";
+
 	public static Advised of(Advisor advisor, ClusterRequest request) {
 		ClusterRequest.Upgraded upgraded = request.upgrade(advisor.ruleBook());
 		Recommendation recommendation = advisor.consult(upgraded.request().answers(), upgraded.request().inventory());
@@ -68,7 +70,7 @@ public record Advised(Recommendation recommendation, List<String> notices, Bundl
 			notices.addAll(ignored(request, plan));
 			if (plan.shape().addOns().monitoring() && !plan.inventory().isExample()
 					&& !request.inventory().containsKey("monitoringCidrs")) {
-				notices.add("Metrics are open to the hosts' subnets. Set monitoringCidrs to your Prometheus servers.");
+				notices.add(OPEN_METRICS);
 			}
 			if (request.inventory().containsKey(Built.DESIGN) && !Built.isIn(request.inventory())
 					&& !Built.asksForDesign(request.inventory())) {
@@ -95,6 +97,8 @@ public record Advised(Recommendation recommendation, List<String> notices, Bundl
 					files, this.version);
 		}
 		List<String> all = new ArrayList<>(this.notices);
+		// The script zip has no exporters.
+		all.remove(OPEN_METRICS);
 		SmallZip.of(this.recommendation).gaps().forEach((gap) -> all.add(gap.english()));
 		return new Advised(advisor.withFiles(this.recommendation, files), all, files, this.version);
 	}

@@ -104,6 +104,13 @@ class KeptServerTests {
 	}
 
 	@Test
+	void theGuideNeverMountsADiskOverTheRunningDatabase() {
+		ReportWriter writer = new ReportWriter(ADVISOR);
+		assertThat(writer.bundle(consult("", "pg2")).file("INSTALL.md").text()).contains("On pg2, mount nothing over");
+		assertThat(writer.bundle(consult("", "")).file("INSTALL.md").text()).doesNotContain("mount nothing");
+	}
+
+	@Test
 	void theSmallZipKeepsNoServer() {
 		assertThat(firstScreen(ADVISOR.withFiles(consult("", ""), BundleKind.CONFIGS)))
 			.startsWith("All hosts must be new");

@@ -90,6 +90,14 @@ class SmallZipTests {
 		assertThat(readme).contains("12 GB of RAM", "`eth0`", "## Commits hang");
 	}
 
+	@Test
+	void commandsThatCallPatronisApiLoadItsPassword() {
+		String readme = readme(consult("watchdog", "softdog"));
+		assertThat(Pattern.compile("[^`\\n]*patronictl[^`\\n]* (pause|resume|switchover|restart|reinit)")
+			.matcher(readme)
+			.results()).hasSize(2).allMatch((command) -> command.group().contains(". /etc/patroni_env.conf"));
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "aws, cross-zone", "azure, NAT gateway", "gcp, NEVER_PERSIST",
 			"other-cloud, disable the public interface", "same-l2, option httpchk GET /primary" })

@@ -141,7 +141,9 @@ class OneFolderTests {
 		assertThat(run((Object[]) command.split(" "))).isZero();
 		Files.writeString(answers(), this.printed);
 		assertThat(run("bundle", "-o", this.folder)).as(this.printed).isZero();
-		assertThat(answers()).content().containsPattern("replication: (strict|quorum)").contains("#   lab: ");
+		assertThat(answers()).content()
+			.containsPattern("replication: (strict|quorum)")
+			.contains("#   lab: ", "# interface: auto");
 		Files.createDirectory(this.folder.resolve("secrets"));
 		assertThat(run("bundle", "-o", this.folder)).isZero();
 		assertThat(this.printed).doesNotContain("ansible-playbook");

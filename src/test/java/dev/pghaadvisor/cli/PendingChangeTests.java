@@ -115,6 +115,12 @@ class PendingChangeTests {
 	}
 
 	@Test
+	void theScriptZipsRefusalOffersNoWayThatItLacks() throws IOException {
+		assertThat(assertRefused(installed(SCRIPT), "192.0.2.100", "192.0.2.99")).contains("(can't be changed)")
+			.doesNotContain("playbook", "by hand");
+	}
+
+	@Test
 	void aChangeWithoutAHostFileIsPendingToo() throws IOException {
 		Folder folder = installed(SCRIPT);
 		folder.edit("inventory:", "$0\n  extensionPackages: [pgvector]");

@@ -20,6 +20,7 @@ import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.ChangeEffect;
+import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.report.ClusterChange;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.text.Message;
@@ -135,10 +136,13 @@ public final class Changes {
 	}
 
 	private static Message effect(Difference one, SiteChange change) {
-		if (!change.now().shape().platform().installed()) {
+		String[] path = one.what().split(" ");
+		String field = path[(path.length > 2) ? 2 : 0];
+		Questionnaire questionnaire = change.now().advice().answers().questionnaire();
+		boolean fixed = FieldEffect.of(questionnaire, field).filter(ChangeEffect.FIXED::equals).isPresent();
+		if (!fixed && !change.now().shape().platform().installed()) {
 			return Message.of("effect.manual");
 		}
-		String[] path = one.what().split(" ");
 		if (path[0].equals(InventoryFields.POSTGRESQL_SETTINGS.id())) {
 			return Message.of("effect.unknown");
 		}
@@ -150,7 +154,7 @@ public final class Changes {
 				|| path[0].matches("backup.*|s3.*") && change.differs(Procedure.BACKED_UP::test)) {
 			return Message.of("effect." + ChangeEffect.INSTALL.id());
 		}
-		return FieldEffect.words(change.now().advice().answers().questionnaire(), path[(path.length > 2) ? 2 : 0]);
+		return FieldEffect.words(questionnaire, field);
 	}
 
 	private static Map<String, String> answers(ClusterPlan plan) {

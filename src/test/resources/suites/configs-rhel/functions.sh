@@ -1,10 +1,11 @@
 . "$suites/readme.sh"
 config=/etc/patroni/patroni.yml
 
+# As on RHEL, Debian 14's sudo has no /usr/local in its path.
 prepare_host() {
 	offer "$1"
-	ssh "$(address "$1")" 'cat >/usr/local/sbin/dnf' <"$suites/configs-rhel/stand-in.sh"
-	ssh -n "$(address "$1")" 'cd /usr/local/sbin && chmod 755 dnf && for name in selinuxenabled restorecon setsebool reboot; do ln -s dnf $name; done &&
+	ssh "$(address "$1")" 'cat >/usr/sbin/dnf' <"$suites/configs-rhel/stand-in.sh"
+	ssh -n "$(address "$1")" 'cd /usr/sbin && chmod 755 dnf && for name in selinuxenabled restorecon setsebool reboot; do ln -sf dnf $name; done &&
 		printf "%s\n" ID=rocky PLATFORM_ID=platform:el9 >/etc/os-release'
 	move_ssh "$1"
 }

@@ -13,7 +13,10 @@ else
 fi
 # firewalld only allows SSH on port 22, so add sshd's ports before its first start.
 if ! systemctl -q is-active firewalld; then
-	for port in $(sshd -T | sed -n 's/^listenaddress [^ ]*:\([0-9]*\).*/\1/p' | sort -u); do firewall-offline-cmd --add-port="$port/tcp"; done
+	# Newer releases of OpenSSH print ListenAddress with capitals.
+	ports=$(sshd -T | sed -n 's/^listenaddress [^ ]*:\([0-9]*\).*/\1/Ip' | sort -u)
+	[ -n "$ports" ] || die "sshd -T names no port, so firewalld could lock you out. Allow your SSH port with firewall-offline-cmd --add-port=PORT/tcp, start firewalld, and repeat this command"
+	for port in $ports; do firewall-offline-cmd --add-port="$port/tcp"; done
 fi
 systemctl enable --now firewalld
 open_ports

@@ -15,7 +15,7 @@ fi
 if ! systemctl -q is-active firewalld; then
 	# Newer releases of OpenSSH print ListenAddress with capitals.
 	ports=$(sshd -T | sed -n 's/^listenaddress [^ ]*:\([0-9]*\).*/\1/Ip' | sort -u)
-	[ -n "$ports" ] || die "sshd -T names no port, so firewalld could lock you out. Allow your SSH port with firewall-offline-cmd --add-port=PORT/tcp, start firewalld, and repeat this command"
+	[ -n "$ports" ] || fail "sshd -T names no port, so firewalld could lock you out. Allow your SSH port with firewall-offline-cmd --add-port=PORT/tcp, start firewalld, and repeat this command"
 	for port in $ports; do firewall-offline-cmd --add-port="$port/tcp"; done
 fi
 systemctl enable --now firewalld

@@ -46,7 +46,7 @@ correct_value() {
 	regenerate "inventory['postgresqlSettings']['timezone'] = 'Europe/Berlin'"
 	apply small
 	within 30 shown_all timezone Europe/Berlin
-	for host in $(databases); do says 203.0.113.0/24 on "$host" 'nft list ruleset'; done
+	for host in $(databases); do says 203.0.113.0/24 firewall_rules "$host"; done
 	same_files "a refused value, corrected in the same folder"
 }
 

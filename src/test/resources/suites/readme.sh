@@ -106,7 +106,8 @@ settled() { [ "$(members | grep -c streaming)" = $(($(databases | wc -w) - 1)) ]
 healthy() { within 240 settled; within 60 sql 'SELECT 1'; }
 leader() { healthy; members | awk '/Leader/ { print $2 }'; }
 
-has_firewall() { says 'reject' on "$1" 'nft list table inet pg_ha'; }
+firewall_rules() { on "$1" 'nft list table inet pg_ha'; }
+has_firewall() { says 'reject' firewall_rules "$1"; }
 
 # Cuts the leader's power while a client writes. That host must come back by itself, with its firewall.
 lose_leader() {

@@ -17,6 +17,8 @@ try_mistakes() {
 	not on pg1 'systemctl is-active etcd patroni'
 }
 
+firewall_rules() { on "$1" 'firewall-cmd --list-rich-rules'; }
+
 # The admin's machine may reach HAProxy, but not Patroni.
 has_firewall() {
 	says '^running$' on "$1" 'firewall-cmd --state'

@@ -17,12 +17,13 @@ import org.jspecify.annotations.Nullable;
 /** Turns recommendations into page content, documents and bundles. */
 public final class ReportWriter {
 
+	/** All writers share it, so that each template is only parsed once. */
+	private static final Documents DOCUMENTS = new Documents();
+
 	/** The number of {@link #documents(Recommendation)}. */
 	private static final int FORMATS = 4;
 
 	private final Advisor advisor;
-
-	private final Documents documents;
 
 	/**
 	 * Limits concurrent bundle generation to one bundle per CPU. Requests are served in
@@ -33,7 +34,6 @@ public final class ReportWriter {
 
 	public ReportWriter(Advisor advisor) {
 		this.advisor = advisor;
-		this.documents = new Documents();
 	}
 
 	public Advisor advisor() {
@@ -68,7 +68,7 @@ public final class ReportWriter {
 
 	/** Renders the report as one self-contained page. */
 	public byte[] html(ReportView view) {
-		return this.documents.html(view);
+		return DOCUMENTS.html(view);
 	}
 
 	/**
@@ -98,7 +98,7 @@ public final class ReportWriter {
 		try {
 			ReportView view = view(recommendation, CoverPage.EMPTY, change);
 			Map<String, byte[]> pages = new LinkedHashMap<>(plan.shape().platform().smallZip()
-					? Map.of("report.html", this.documents.html(view, false)) : documents(view));
+					? Map.of("report.html", DOCUMENTS.html(view, false)) : documents(view));
 			if (change != null) {
 				pages.put("CHANGE.txt", change.text().getBytes(StandardCharsets.UTF_8));
 			}
@@ -131,10 +131,10 @@ public final class ReportWriter {
 
 	private Map<String, byte[]> documents(ReportView view) {
 		Map<String, byte[]> pages = new LinkedHashMap<>();
-		pages.put("report.html", this.documents.html(view));
-		pages.put("report.md", this.documents.markdown(view));
-		pages.put("report-details.md", this.documents.details(view));
-		pages.put("adr.md", this.documents.decision(view));
+		pages.put("report.html", DOCUMENTS.html(view));
+		pages.put("report.md", DOCUMENTS.markdown(view));
+		pages.put("report-details.md", DOCUMENTS.details(view));
+		pages.put("adr.md", DOCUMENTS.decision(view));
 		return pages;
 	}
 

@@ -59,6 +59,8 @@ public abstract class BrowserTest {
 
 	private static final ThreadLocal<Browser> BROWSER = new ThreadLocal<>();
 
+	private static final ThreadLocal<Browser> CACHING_BROWSER = ThreadLocal.withInitial(() -> launch(true));
+
 	private final List<BrowserContext> contexts = new ArrayList<>();
 
 	private final List<String> complaints = new ArrayList<>();
@@ -102,6 +104,7 @@ public abstract class BrowserTest {
 			PLAYWRIGHT.get().close();
 		}
 		BROWSER.remove();
+		CACHING_BROWSER.remove();
 		PLAYWRIGHT.remove();
 	}
 
@@ -134,7 +137,7 @@ public abstract class BrowserTest {
 
 	/** Playwright turns the back/forward cache off, but people's browsers have it. */
 	protected Page openWithPageCache(Browser.NewContextOptions options) {
-		return open(launch(true), options);
+		return open(CACHING_BROWSER.get(), options);
 	}
 
 	private Page open(Browser browser, Browser.NewContextOptions options) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Forecasts {
 
 	/** Version of the formulas, saved in each lab recording. */
-	public static final String MODEL = "11";
+	public static final String MODEL = "12";
 
 	/**
 	 * The longest time that a pool waits between connection attempts, in seconds.
@@ -164,8 +164,9 @@ public final class Forecasts {
 			case BOTH_LOST -> 2;
 			default -> 0;
 		};
-		if (outage.unbounded()
-				|| (lost == 0 && scenario != Scenario.SWITCHOVER && scenario != Scenario.POSTGRES_CRASH)) {
+		boolean replicasReconnect = scenario == Scenario.SWITCHOVER || scenario == Scenario.POSTGRES_CRASH
+				|| scenario == Scenario.RESTART_ALL;
+		if (outage.unbounded() || (lost == 0 && !replicasReconnect)) {
 			return outage;
 		}
 		// The reporting replica is not counted as a standby. Patroni 4.0.7 can use it as
@@ -189,7 +190,7 @@ public final class Forecasts {
 				outage.how() + " " + Messages.text("outage.quorum-follows"));
 	}
 
-	/** The wait for the confirming replicas after a switchover or a crash. */
+	/** The wait for the confirming replicas after a switchover, a crash or a restart. */
 	private static Span following(Scenario scenario, int replicas) {
 		double first = (scenario == Scenario.SWITCHOVER) ? REPLICA_FOLLOWS_SWITCHOVER : REPLICA_FOLLOWS_CRASH;
 		return new Span(0, first + (replicas - 1) * NEXT_REPLICA_FOLLOWS, replicas * REPLICA_RETRY);

@@ -143,6 +143,16 @@ class BandTests {
 	}
 
 	@Test
+	void quorumCommitWaitsForAReplicaAfterAFullRestart() {
+		PatroniTimers timers = new PatroniTimers(30, 10, 10, 0);
+		Synchronous strictQuorum = new Synchronous(true, 1, true, true);
+		Forecast asynchronous = forecast(shape(Footprint.FULL_3), timers, OFF, Scenario.RESTART_ALL);
+		Forecast quorum = forecast(shape(Footprint.FULL_3), timers, strictQuorum, Scenario.RESTART_ALL);
+		assertThat(Math.round(quorum.worst() - asynchronous.worst())).isEqualTo(5);
+		assertThat(quorum.how()).contains("until enough replicas follow");
+	}
+
+	@Test
 	void addsTheConnectTimeoutOnlyWhenAListedHostFails() {
 		PatroniTimers timers = new PatroniTimers(20, 5, 5, 0);
 		double beside = forecast(new Shape(Design.FULL, Footprint.FULL_3, ClientAccess.MULTI_HOST, Platform.DEBIAN_13),

@@ -39,8 +39,9 @@ class SmallZipTests {
 
 	private static final ReportWriter WRITER = new ReportWriter(ADVISOR);
 
+	/** Without the lookbehind, each word would be searched again from every letter. */
 	private static final Pattern FILE = Pattern.compile(
-			"[\\w.-]*\\w[.](yml|md|py|sh|sql|json|toml|nft|ini|cfg)\\b|\\bpg-ha-(?!ca[.]crt)[a-z-]+[a-z]|\\bhactl\\b");
+			"(?<![\\w.-])[\\w.-]*\\w[.](yml|md|py|sh|sql|json|toml|nft|ini|cfg)\\b|\\bpg-ha-(?!ca[.]crt)[a-z-]+[a-z]|\\bhactl\\b");
 
 	/**
 	 * Patroni's sources, a name in the user's own dnf setup, a script of

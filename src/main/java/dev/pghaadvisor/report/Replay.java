@@ -51,7 +51,9 @@ public record Replay(int seconds, LocalDate recorded, List<Side> sides, @Nullabl
 
 		/** An SVG path from the VIP's host to the leader. */
 		public String toLeader(Phase phase) {
-			boolean reaches = !phase.vip().isEmpty() && (!this.proxies.isEmpty() || phase.vip().equals(phase.leader()));
+			boolean onFailedHost = phase.from() >= 0 && phase.vip().equals(this.failed);
+			boolean forwards = !this.proxies.isEmpty() && !onFailedHost;
+			boolean reaches = !phase.vip().isEmpty() && (forwards || phase.vip().equals(phase.leader()));
 			return reaches ? wire(centre(entries(), phase.vip()), this.databases, phase.leader()) : "";
 		}
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.evidence.DesignRecording;
@@ -59,10 +60,23 @@ class DesignClaimsTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = "OTHER_HOST", mode = EnumSource.Mode.EXCLUDE)
+	@EnumSource(names = { "OTHER_HOST", "BROKEN_LINK" }, mode = EnumSource.Mode.EXCLUDE)
 	void haproxyDoesNotShortenAFailover(RecordedFailure failure) {
-		assertThat(Replay.setups(failure)).allSatisfy((setup) -> assertThat(median(failure, RecordedSetup.SIMPLE))
-			.isCloseTo(median(failure, setup), within(3.0)));
+		assertThat(Replay.setups(failure))
+			.allSatisfy((setup) -> assertThat(medianGain(failure, setup)).isCloseTo(0, within(2.0)));
+	}
+
+	/**
+	 * Compares run with run, because each number fails at its own point of Patroni's
+	 * loop. A fault at the loop's end can slip into the next one, and costs 10 s more.
+	 */
+	private static double medianGain(RecordedFailure failure, RecordedSetup setup) {
+		List<Client> simple = runs(failure, RecordedSetup.SIMPLE, Run.TRANSACTION);
+		List<Client> full = runs(failure, setup, Run.TRANSACTION);
+		return IntStream.range(0, simple.size())
+			.mapToDouble((run) -> simple.get(run).outageSeconds() - full.get(run).outageSeconds())
+			.sorted()
+			.toArray()[1];
 	}
 
 	@ParameterizedTest
@@ -101,6 +115,22 @@ class DesignClaimsTests {
 	void onlyTheFullDesignHasASecondHostThatInterruptsWrites(RecordedSetup setup) {
 		assertThat(median(RecordedFailure.OTHER_HOST, RecordedSetup.SIMPLE)).isLessThan(1);
 		assertThat(median(RecordedFailure.OTHER_HOST, setup)).isGreaterThan(1);
+	}
+
+	@Test
+	void aBrokenLinkOnlyStopsWritesBehindHaproxyAndForAtMost20Seconds() {
+		assertThat(median(RecordedFailure.BROKEN_LINK, RecordedSetup.SIMPLE)).isLessThan(1);
+		assertThat(Replay.setups(RecordedFailure.BROKEN_LINK))
+			.flatMap((setup) -> runs(RecordedFailure.BROKEN_LINK, setup, Run.TRANSACTION))
+			.isNotEmpty()
+			.allSatisfy((run) -> assertThat(run.outageSeconds()).isBetween(1.0, 20.0));
+	}
+
+	@Test
+	void theReplayDrawsNoLineOverABrokenLink() {
+		Replay.Side full = Replay.of(RecordedFailure.BROKEN_LINK, RecordedSetup.SHARED_HOSTS).sides().get(1);
+		assertThat(full.toLeader(full.phases().get(0))).isNotEmpty();
+		assertThat(full.toLeader(full.phases().get(1))).isEmpty();
 	}
 
 	@ParameterizedTest

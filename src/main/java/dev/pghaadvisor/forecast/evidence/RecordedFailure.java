@@ -9,27 +9,37 @@ import dev.pghaadvisor.text.Message;
 /** The failures in the comparison of the designs. */
 public enum RecordedFailure implements Named {
 
-	POWER_LOSS(Scenario.LEADER_POWEROFF),
+	POWER_LOSS(Scenario.LEADER_POWEROFF.id()),
 
 	/**
 	 * The VIP's host, while it doesn't lead. The simple design has no such host, and
 	 * loses a replica.
 	 */
-	OTHER_HOST(Scenario.LB_POWEROFF),
+	OTHER_HOST(Scenario.LB_POWEROFF.id()),
 
-	CUT_OFF(Scenario.LEADER_PEERCUT), FREEZE(Scenario.LEADER_FREEZE), CRASH(Scenario.POSTGRES_CRASH),
-	SWITCHOVER(Scenario.SWITCHOVER);
+	/**
+	 * The host of {@link #OTHER_HOST} keeps running, but hears nothing from the leader.
+	 */
+	BROKEN_LINK(DesignRecording.BROKEN_LINK),
 
-	private final Scenario scenario;
+	CUT_OFF(Scenario.LEADER_PEERCUT.id()),
 
-	RecordedFailure(Scenario scenario) {
-		this.scenario = scenario;
+	FREEZE(Scenario.LEADER_FREEZE.id()),
+
+	CRASH(Scenario.POSTGRES_CRASH.id()),
+
+	SWITCHOVER(Scenario.SWITCHOVER.id());
+
+	private final String drill;
+
+	RecordedFailure(String drill) {
+		this.drill = drill;
 	}
 
 	/** The runs, or none if the lab didn't try this failure on that setup. */
 	public List<DesignRecording.Take> takes(RecordedSetup setup) {
-		return setup
-			.takes((this == OTHER_HOST && setup == RecordedSetup.SIMPLE) ? Scenario.REPLICA_POWEROFF : this.scenario);
+		boolean losesReplica = this == OTHER_HOST && setup == RecordedSetup.SIMPLE;
+		return setup.takes(losesReplica ? Scenario.REPLICA_POWEROFF.id() : this.drill);
 	}
 
 	public boolean cutsPower() {

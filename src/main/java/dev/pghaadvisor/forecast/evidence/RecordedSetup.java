@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
 
-import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.questionnaire.Named;
 
@@ -50,10 +49,10 @@ public enum RecordedSetup implements Named {
 		return this.recording.get();
 	}
 
-	List<DesignRecording.Take> takes(Scenario scenario) {
+	List<DesignRecording.Take> takes(String drill) {
 		return recording().takes()
 			.stream()
-			.filter((take) -> take.scenario().equals(scenario.id()) && take.vipOnLeader() == this.vipOnLeader)
+			.filter((take) -> take.scenario().equals(drill) && take.vipOnLeader() == this.vipOnLeader)
 			.toList();
 	}
 

@@ -1,9 +1,11 @@
 """Tests what status.yml concludes from the hosts' answers."""
 
 import unittest
+from itertools import product
 from typing import Any
 
-from status_report import DAY, MB, report
+from status_report import MB, report
+from status_storage import DAY
 
 NAMES = ("pg1", "pg2", "pg3")
 LSN = 1000 * MB
@@ -131,6 +133,21 @@ class StatusTests(StatusTest):
         self.expect("Data at risk.*\n.*for a database or role", "could be lost")
         self.assertIn("""-c 'ALTER DATABASE "$(a)" RESET""", "\n".join(report(self.topology, self.seen, [])["lines"]))
 
+    def test_a_subscription_gets_its_own_remedy_and_leaves_the_lag_limit_alone(self):
+        self.server["weak_subscriptions"] = [{"database": "a=b c", "name": '"Feed"'}]
+        self.topology["replication"]["commits_wait"] = True
+        self.config["maximum_lag_on_failover"] = 2**40
+        self.expect('^! Settings +the subscription "Feed" in a=b c .*$', "subscription's last rows could be lost")
+        said = "\n".join(report(self.topology, self.seen, [])["lines"])
+        self.assertIn("""PGDATABASE='a=b c' psql -p 5432 -c 'ALTER SUBSCRIPTION "Feed" SET (""", said)
+        self.assertNotIn("maximum_lag_on_failover", said)
+
+    def test_a_lowered_lag_limit_names_its_cost(self):
+        self.topology["replication"] = {"synchronous": True, "strict": True}
+        for limit, named in ((10 * MB, True), (2**40, False)):
+            self.config["maximum_lag_on_failover"] = limit
+            self.assertEqual("can prevent a failover" in str(report(self.topology, self.seen, [])), named)
+
     def test_commits_must_wait_on_every_member_if_the_files_say_so(self):
         self.seen["pg3"]["postgresql"] = {"writable": False, "synchronous_commit": "local"}
         self.expect("")
@@ -255,7 +272,7 @@ class ElectionTests(StatusTest):
             host["keys"] = None
         self.expect("no replica", "NOT.*couldn't be read")
 
-    def test_the_limit_is_only_raised_if_commits_waited(self):
+    def test_the_limit_is_only_raised_in_synchronous_mode(self):
         self.lose_leader()
         self.keys["last_lsn"] += 80 * MB
         self.members["pg3"]["xlog"]["replayed_location"] = LSN + MB
@@ -268,6 +285,14 @@ class ElectionTests(StatusTest):
         self.config["synchronous_mode"] = False
         self.says("accept losing the commits that pg3 lacks.*hactl failover main --candidate pg3 --force")
 
+    def test_no_promotion_is_advised_without_the_old_leader_first_and_the_loss(self):
+        self.lose_leader()
+        self.keys["last_lsn"] += 80 * MB
+        for mode, strict, limit, paused in product((False, True, "quorum"), (False, True), (9, 10), (False, True)):
+            self.config |= {"synchronous_mode": mode, "synchronous_mode_strict": strict}
+            self.config["maximum_lag_on_failover"], self.cluster["pause"] = limit * MB, paused
+            self.says("What helps +First bring back pg1, .* only copy((?!hactl).)* los(ing|es) .*hactl")
+
     def test_other_reasons_for_a_missing_leader(self):
         self.lose_leader(holds_lock=True)
         self.says("pg2 or pg3 takes over once the leader lock is free")
@@ -278,7 +303,9 @@ class ElectionTests(StatusTest):
 
     def test_a_leader_that_is_restarting_keeps_its_lock(self):
         del self.seen["pg1"]["postgresql"]
-        self.says("gives pg1 300 s.*hactl failover main --candidate pg2")
+        self.says("gives pg1 300 s.*First repair pg1.*accept losing.*hactl failover main --candidate pg2")
+        self.members["pg3"]["xlog"]["received_location"] += 1
+        self.says("--candidate pg3")
 
     def test_a_member_that_is_ahead_blocks_even_without_etcd(self):
         self.seen["pg2"]["cluster"] = None

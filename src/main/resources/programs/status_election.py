@@ -129,16 +129,27 @@ class Election:
     def refusals(self) -> list[str]:
         return [f"{member.name} {refusal}" for member in self.members if (refusal := self.refusal(member))]
 
+    def rescue(self) -> list[str]:
+        """No host can tell which commits waited, because the old leader or a session can have had its own setting."""
+        down = [member.name for member in self.members if not member.position]
+        last = self.keys["sync_leader"]
+        if not down:
+            return []
+        names = last if self.synchronous and last in down else " and ".join(down)
+        return [f"First bring back {names}, which might have the only copy of some commits."]
+
     def remedies(self, cluster: str) -> list[str]:
-        """Returns what gets a leader when there is no winner, the safest first."""
+        """Returns what gets a leader without the old one when there is no winner, the safest first."""
         able = [member for member in self.members if not member.limitation]
         if cut_off := " and ".join(member.name for member in able if not member.reads_etcd):
             return [f"Restore the connection from {cut_off} to etcd. See journalctl -u patroni there."]
         enough = UNLIMITED if self.config.get("synchronous_mode_strict") else 2 * max(map(self.lag, able), default=0)
-        waited = self.synchronous and shared_commit_mode(self.config) not in WITHOUT_WAITING
-        if waited and replace(self, config=self.config | {"maximum_lag_on_failover": enough}).winners():
+        # Unlike a forced failover, this lets Patroni choose a replica with the commits that did wait.
+        if self.synchronous and replace(self, config=self.config | {"maximum_lag_on_failover": enough}).winners():
             return [
-                "Commits waited for a replica, so let Patroni choose one despite the lag. On a database host, run:",
+                f"The replicas lack at least {min(map(self.lag, able)) / MB:.0f} MB of WAL. "
+                "A failover erases its commits from every host, also from the old leader.",
+                "Only if you accept losing every commit that didn't wait for a replica, run on a database host:",
                 f"hactl edit-config --force -s maximum_lag_on_failover={enough}",
             ]
         steps = [
@@ -146,12 +157,16 @@ class Election:
             for member in self.members
             if member.lacks_watchdog
         ]
-        if down := [member.name for member in self.members if not member.position]:
-            steps.append(f"First try to bring back {' or '.join(down)}. See journalctl -u patroni there.")
-        if able:
-            best = max(able, key=lambda member: member.position)
-            steps += [
-                f"Only if you accept losing the commits that {best.name} lacks, run on a database host:",
-                f"hactl failover {cluster} --candidate {best.name} --force",
-            ]
-        return steps
+        last = self.keys["sync_leader"]
+        if self.synchronous and (voters := [one.name for one in self.members if not one.position and one.name != last]):
+            steps.append(f"Otherwise, try to bring back {' or '.join(voters)}. See journalctl -u patroni there.")
+        return steps + (forced_failover(cluster, able) if able else [])
+
+
+def forced_failover(cluster: str, members: list[Member]) -> list[str]:
+    """Patroni doesn't compare a named candidate with the others, so this names the one with the most WAL."""
+    best = max(members, key=lambda member: member.position)
+    return [
+        f"Only if you accept losing the commits that {best.name} lacks, run on a database host:",
+        f"hactl failover {cluster} --candidate {best.name} --force",
+    ]

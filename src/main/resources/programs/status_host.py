@@ -48,6 +48,12 @@ SELECT json_build_object(
   'invalid_slots', ARRAY(
     SELECT slot_name FROM pg_replication_slots
     WHERE wal_status = 'lost' OR wal_status = 'unreserved' AND coalesce(safe_wal_size > 0, true)),
+  -- A subscription has its own synchronous_commit, which is off by default. The import guards its own.
+  'weak_subscriptions', ARRAY(
+    SELECT json_build_object('database', datname, 'name', quote_ident(subname))
+    FROM pg_subscription JOIN pg_database d ON d.oid = subdbid
+    WHERE lower(subsynccommit) IN ('off', 'local', 'false', 'no', '0') AND subname <> 'pg_ha_import'
+    ORDER BY datname, subname),
   'archive_stuck_on', last_failed_wal,
   'archive_fails', coalesce(last_failed_time > coalesce(last_archived_time, '-infinity'), false),
   'archived_ago', extract(epoch FROM now() - last_archived_time),

@@ -105,8 +105,9 @@ def must_follow(member: Json, leader: Json) -> None:
     if member["state"] == "starting":
         hint = (
             "WAL replay can take a long time after cloning or a crash: see journalctl -u patroni there. "
-            "If there is no progress, pg_rewind was probably interrupted: "
-            f"run hactl reinit {config.section('cluster').text('name')} {member['name']}"
+            "If there is no progress, pg_rewind was probably interrupted. A rebuild deletes any commits that only that "
+            f"host has. If you accept that, run hactl reinit {config.section('cluster').text('name')} {member['name']} "
+            "--force"
         )
     raise Failure(f"{member['name']} is not replicating from {leader['name']}: its state is {member['state']}. {hint}")
 

@@ -12,7 +12,11 @@ SELECT setdatabase, setrole, concat('ALTER ',
     ' RESET synchronous_commit') AS reset
 FROM pg_db_role_setting LEFT JOIN pg_roles r ON r.oid = setrole LEFT JOIN pg_database d ON d.oid = setdatabase,
     unnest(setconfig) AS entry
-WHERE entry ~* '^synchronous_commit=(off|local|false|no|0)$'"""
+WHERE entry ~* '^synchronous_commit=(off|local|false|no|0)$'
+    -- A default only matters if a session can have it. One can be left from before its login was forbidden.
+    AND (coalesce(rolcanlogin AND (rolsuper OR rolconnlimit <> 0), true) AND coalesce(datallowconn, true)
+        OR EXISTS (SELECT FROM pg_stat_activity WHERE setdatabase IN (0, datid) AND setrole IN (0, usesysid)
+            AND backend_type !~ '^logical replication' AND usesysid IS NOT NULL))"""
 # A session keeps such a default after it is reset. pg-ha-strict lists those sessions here.
 WEAK_SESSIONS = Path("/run/pg-ha-weak-sessions")
 # The start time tells a session from a later one with the same pid.

@@ -80,8 +80,8 @@ final class BaseSystem implements Component {
 
 	@Override
 	public List<String> adminPrograms() {
-		return List.of("operation_host", "operation_plan", "status_clients", "status_election", "status_host",
-				"status_report");
+		return List.of("operation_host", "operation_plan", "status_clients", "status_election", "status_facts",
+				"status_failover", "status_host", "status_report", "status_settings", "status_storage");
 	}
 
 }

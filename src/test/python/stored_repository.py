@@ -4,7 +4,7 @@ import json
 import time
 from typing import Any
 
-from pg_ha import repository
+from pg_ha import archiver, repository
 from pg_ha.system import CommandFailure
 from support import HostTest
 
@@ -43,6 +43,8 @@ class RepositoryTest(HostTest):
         # The file in which a second timeline forked, and that timeline's files.
         self.fork = 0
         self.forked_wal: list[int] = []
+        self.clashes: list[int] = []
+        self.open_file = self.replace(archiver, "sql", return_value="000000020000000000000020")
         self.commands: list[str] = []
         self.failures: dict[str, list[CommandFailure]] = {}
         self.replace(repository, "run", side_effect=self.answer)
@@ -62,7 +64,9 @@ class RepositoryTest(HostTest):
             second = {"00000002.history": {"time": SUNDAY}, "0000000200000000": {"type": "path"}} if self.fork else {}
             return json.dumps({"0000000100000000": {"type": "path"}} | second)
         if command == "repo-ls" and words[-1].endswith("0000000200000000"):
-            return json.dumps({f"00000002{number:016X}-ab.zst": {"time": SUNDAY + 900} for number in self.forked_wal})
+            names = [f"00000002{number:016X}-ab.zst" for number in self.forked_wal]
+            names += [f"00000002{number:016X}.clash" for number in self.clashes]
+            return json.dumps({name: {"time": SUNDAY + 900} for name in names})
         if command == "repo-ls":
             return json.dumps({f"00000001{number:016X}-ab.zst": {"time": at} for number, at in self.wal.items()})
         if command == "repo-get":

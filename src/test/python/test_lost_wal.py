@@ -62,26 +62,3 @@ class LostWalTests(RepositoryTest):
         self.fork, self.forked_wal = 4, [4, 5]
         self.assertRaisesRegex(Failure, "WAL was lost before 2025-06-01T00:00:50Z", backup.check)
         self.assertEqual(self.record.stat().st_mtime, SUNDAY + 50)
-
-    def test_the_leader_sends_the_complete_files_that_its_predecessor_did_not(self):
-        self.fork, self.forked_wal = 8, [8]
-        (self.data / "pg_wal").mkdir(parents=True)
-        for number in range(3, 10):
-            (self.data / f"pg_wal/00000001{number:016X}").touch()
-        self.replace(backup, "leads", return_value=True)
-        self.replace(backup, "sql", side_effect=[SYSTEM, "0"])
-        push = self.replace(backup, "pgbackrest", side_effect=lambda *words: self.wal.update({int(words[-1][-1]): 1}))
-        backup.check()
-        self.assertEqual([call.args[-1][-2:] for call in push.call_args_list], ["05", "06"])
-        self.assertFalse(self.record.exists())
-
-    def test_the_leader_sends_only_the_history_files_that_the_repository_lacks(self):
-        self.fork = 5
-        (self.data / "pg_wal").mkdir(parents=True)
-        for timeline in (2, 3):
-            (self.data / f"pg_wal/{timeline:08X}.history").touch()
-        chain = backup.Chain(backup.Repository(), 2)
-        chain.timeline = 5
-        send = self.replace(backup, "send")
-        backup.send_inherited(chain)
-        send.assert_called_once_with(self.data / "pg_wal/00000003.history")

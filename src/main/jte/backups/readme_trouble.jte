@@ -8,7 +8,13 @@
 
 After failovers, a file can also fail with `already exists in the repo1 archive with a different checksum`. If the next line says `left over from an earlier timeline`, archiving goes on, and nothing is lost.
 
-If the same file keeps failing, another server has archived different WAL under its name, such as a restored copy, or a short-lived leader with the same timeline number. Make sure that it no longer archives, and never overwrite the repository's file. On the leader, copy the file from `pg_wal` to a safe place, and rename its `.ready` file in `pg_wal/archive_status` to `.done`. Earlier backups can't be restored past that file, so then run `pg-ha-backup full` on ${where}.
+### Two leaders used one timeline
+
+A member that is promoted while the repository is down can choose the timeline number of a short-lived earlier leader. The repository then has the other leader's WAL under some names, and earlier backups can't be restored past those files. Archiving goes on, and the next backup repairs the archive. To take it now, run `pg-ha-backup diff` on ${where}.
+
+### The repository has a stray timeline
+
+@template.backups.stray_timeline(cluster = cluster)
 
 ### The repository is down
 
@@ -16,9 +22,9 @@ ${cluster.single() ? "Writes continue." : "Writes and failovers continue."} Up t
 
 ### WAL is missing from the backups
 
-After a failover, WAL can seem to be missing for a few minutes. The leader's next `pg-ha-backup check` sends the files that it still has. It withdraws the alert if that WAL has arrived, or if the new leader's timeline doesn't need it.
+After a failover, WAL can seem to be missing for a few minutes. The new leader sends the files that it still has. The next `pg-ha-backup check` withdraws the alert if that WAL has arrived, or if the new leader's timeline doesn't need it.
 
-Otherwise, the WAL was dropped, or a leader failed before archiving it. You can't restore to a point between the gap and the next backup. Once the repository is available, that backup starts within 15 minutes. The alert lasts a day, or until you run `pg-ha-backup acknowledge` on the affected hosts.
+Otherwise, the WAL was dropped, or the new leader no longer had it. You can't restore to a point between the gap and the next backup. Once the repository is available, that backup starts within 15 minutes. The alert lasts a day, or until you run `pg-ha-backup acknowledge` on the affected hosts.
 
 ### A restore was interrupted
 
@@ -32,7 +38,7 @@ ${cluster.single() ? "If the server has failed for good, [replace it](OPERATIONS
 
 ### The repository is full
 
-Add space to the repository, or shorten the retention period in the advisor. To keep only the newest full backup, run this on ${where}: `su - postgres -c "pgbackrest --stanza=${cluster.view().stanza()} --repo1-retention-full-type=count --repo1-retention-full=1 expire"`. Even this command needs some free space.
+Add space to the repository, or shorten the retention period in the advisor. To delete every restore point before the newest full backup, run this on ${where}: `su - postgres -c "pgbackrest --stanza=${cluster.view().stanza()} --repo1-retention-full-type=count --repo1-retention-full=1 expire"`. Even this command needs some free space.
 
 @if(cluster.addOns().backupHost())
 ### The pgBackRest versions differ

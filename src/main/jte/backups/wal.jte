@@ -10,6 +10,9 @@
 #   pg-ha-pgbackrest need NAME PATH    restore_command for a restore, where the repository is required
 set -u
 state=${Backups.STATE}
+stanza='${host.stanza()}'
+# The number of WAL files that fit into archive-push-queue-max.
+limit=${Restore.queue(host.plan()) / 16}
 
 answers() {
 	@if(host.addOns().s3())
@@ -21,49 +24,84 @@ answers() {
 	@endif
 }
 
-# When a leader dies, a replica can keep the part of the last WAL file that it had received. If that replica leads later,
-# a checkpoint queues each old file without a status (PostgreSQL, xlogarchive.c, XLogArchiveCheckDone), and Patroni
-# deletes every status after a crash (rewind.py, ensure_clean_shutdown). pgBackRest refuses the leftover, because it has
-# another copy, so all later WAL would wait for good.
-# leftover PATH: succeeds if this file is from an earlier timeline, and no restore needs this copy of it.
-leftover() {
-	name=$(basename "$1")
-	history=$(find "$(dirname "$1")/" -maxdepth 1 -name '*.history' | LC_ALL=C sort | tail -n 1)
-	timeline=$((0x$(echo "$name" | cut -c1-8)))
-	[ -n "$history" ] && [ $timeline -lt $((0x$(basename "$history" .history))) ] || return 1
-	# A restore skips abandoned timelines, and reads the file with the fork from the next timeline.
-	fork=$(awk -v timeline=$timeline '$1 == timeline { sub("/", " * 4294967296 + 0x", $2); print "0x" $2 }' "$history") || return 1
-	end=$((0x$(echo "$name" | cut -c9-16) * 4294967296 + (0x$(echo "$name" | cut -c17-24) + 1) * $(wc -c <"$1")))
-	# shellcheck disable=SC2004
-	[ -n "$fork" ] && [ $end -le $(($fork)) ] || return 0
-	# Before the fork, the repository's copy must have every record of this one. Their padding can differ.
-	work=$state/compared
-	rm -rf $work && mkdir $work && cp "$1" $work && records "$work/$name" >$work/ours && rm "$work/$name" &&
-		pgbackrest --stanza=${host.stanza()} archive-get "$name" "$work/$name" &&
-		records "$work/$name" | head -n "$(wc -l <$work/ours)" | cmp -s - $work/ours
-}
-records() {
-	${host.platform().binDir()}/pg_waldump "$1" 2>/dev/null | grep ^rmgr
+waiting() { find "$wal/archive_status" -name '*.ready' | wc -l; }
+is_calm() { [ "$(waiting)" -le 4 ]; }
+serving() { grep -qs '^ready' "$wal/../postmaster.pid"; }
+
+# send PATH: archives a file that isn't in the queue.
+send() {
+	for pause in 1 1 0; do
+		error=$(pgbackrest --stanza=$stanza --no-archive-async --reset-archive-push-queue-max archive-push "$1" 2>&1) && return
+		code=$?
+		# The background process holds the lock until its batch ends.
+		case $error in *"unable to acquire lock"*) sleep $pause ;; *) break ;; esac
+	done
+	echo "$error" >&2
+	return "$code"
 }
 
-case $1 in
-push)
+@template.backups.wal_conflicts(host = host)
+@template.backups.wal_inherited()
+### PostgreSQL's commands
+
+push() {
 	# The background process checks the queue size only between batches. A batch takes hours if every upload times
 	# out.
-	mode=--archive-async
-	[ "$(find "$(dirname "$2")/archive_status" -name '*.ready' | grep -cE '/[0-9A-F]{24}[.]ready')" -le ${Restore.queue(host.plan()) / 16} ] || mode=--no-archive-async
-	said=$(pgbackrest --stanza=${host.stanza()} $mode archive-push "$2" 2>&1)
+	mode=--archive-async said=''
+	if [ "$(waiting)" -gt $limit ]; then
+		mode=--no-archive-async
+		# A backup's history file would disable the limit too, and no restore reads it.
+		case $name in *.backup) return 0 ;; esac
+	fi
+	said=$(pgbackrest --stanza=$stanza $mode archive-push "$1" 2>&1)
 	status=$?
 	# PostgreSQL treats a dropped file as archived. This message is the only sign that a file was
 	# dropped. An empty record is never withdrawn.
 	case $said in *"dropped WAL file"*) true >$state/gap ;; esac
 	[ -z "$said" ] || echo "$said" >&2
 	# 45 means that the repository has this file with another checksum.
-	if [ $status -eq 45 ] && leftover "$2"; then
-		echo "$2 is left over from an earlier timeline. The repository keeps its own copy." >&2
-		exit 0
+	[ $status -eq 45 ] && resolve "$name" || return $status
+}
+
+case $1 in
+push)
+	name=$(basename "$2")
+	wal=$(realpath -s "$(dirname "$2")")
+	current=$(find "$wal/" -maxdepth 1 -name '????????.history' -printf '%.8f\n' | LC_ALL=C sort | tail -n 1)
+	if [ -z "$current" ]; then
+		# The first timeline inherits nothing.
+		current=1
+		push "$2"
+		exit
 	fi
-	exit $status
+	todo=$state/inherited.$current
+	if [ ! -e "$wal/../postmaster.pid" ]; then
+		# Patroni sends a former leader's queue before a rewind (rewind.py, _archive_ready_wals). If the repository never
+		# heard of that leader's timeline, the new leader might have the same number.
+		case $name in *.history) exit 1 ;; "$current"*) [ -e "$todo" ] || exit 1 ;; esac
+		push "$2"
+		exit
+	fi
+	case $name in
+	*.history)
+		# This file must not stay at the head of the queue. pgBackRest takes the first file's size for that of all
+		# others (push.c, archivePushDrop), so it would never reach its limit.
+		rm -f $state/inherited.*
+		answers && list_inherited
+		;;
+	*)
+		push "$2" || exit
+		case $said in *"dropped WAL file"*) exit 0 ;; esac
+		[ -e "$todo" ] || [ "$(waiting)" -gt $((limit / 2)) ] || list_inherited
+		;;
+	esac
+	[ -s "$todo" ] && is_calm && repair
+	[ -e "$todo" ] && [ ! -s "$todo" ] && exit 0
+	# The next file continues the work. Without one, PostgreSQL only calls again after a failure.
+	[ "$(waiting)" -le 1 ] || exit 0
+	case $name in *.history) ;; *) serving || exit 0 ;; esac
+	echo "The repository doesn't have the earlier leaders' WAL yet. PostgreSQL tries again." >&2
+	exit 1
 	;;
 get)
 	@if(Backups.guardsElections(host))
@@ -81,15 +119,15 @@ get)
 	esac
 	@endif
 	# PostgreSQL runs this command about five times before promotion. After one failure, skip the repository for
-	# 30 s.
+	# 30 s. Patroni removes this file before it promotes this member (pre_promote).
 	[ -z "$(find $state/down -newermt '30 seconds ago' 2>/dev/null)" ] || exit 1
 	@if(Backups.skipsInSwitchovers(host))
 	# In a planned switchover, commits wait until a replica follows the next leader, and each lookup would delay that.
-	# Patroni removes this file before it promotes this member (pre_promote).
+	# Patroni removes this file too.
 	[ -z "$(find ${Backups.SWITCHOVER} -newermt '60 seconds ago' 2>/dev/null)" ] || exit 1
 	@endif
 	if answers; then
-		timeout 10 pgbackrest --stanza=${host.stanza()} archive-get "$2" "$3"
+		timeout 10 pgbackrest --stanza=$stanza archive-get "$2" "$3"
 		case $? in 0) ${Backups.guardsElections(host) ? "[ -z \"$reach\" ] || touch $state/catching-up; " : ""}exit 0 ;; 1) exit 1 ;; esac
 	fi
 	touch $state/down

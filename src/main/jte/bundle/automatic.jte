@@ -33,7 +33,7 @@ These units run beside Patroni. Each logs to the journal of the `.service` with 
 | `pg-ha-backup.timer` | Takes a backup ${ansible ? "if one is due or WAL is missing" : "every day"}. | You get no new backups, and the archive keeps growing. |
 @endif
 @if(cluster.installs("pg-ha-backup-check.timer"))
-| `pg-ha-backup-check.timer` | Looks for gaps in the archive, and sends the files that a failed leader never archived. | A gap only shows when you restore. |
+| `pg-ha-backup-check.timer` | Looks for gaps in the archive, and for another server's WAL. | A gap only shows when you restore. |
 @endif
 @if(cluster.installs("pg-ha-pooler.path"))
 | `pg-ha-pooler.path` | Restarts PgBouncer when the member's role changes. | PgBouncer can keep telling drivers the old role. |
@@ -63,12 +63,12 @@ ${""}
 **In strict mode,** Patroni's callback `strict_mode.sh` includes `strict_mode.conf` in `postgresql.base.conf`, so that a new leader waits for a replica from its first commit. Its errors go to Patroni's journal. To turn it off, delete `strict_mode.conf`, and reload Patroni. Two failures in a row can then lose commits.
 
 @if(cluster.plan().maximumLagOnFailover() == 1L << 40)
-`maximum_lag_on_failover` is 1 TiB on purpose. The next leader has every commit, however far it lags.
+`maximum_lag_on_failover` is 1 TiB on purpose. The next leader has every commit that waited for a replica, however far it lags.
 
 @endif
 @endif
 @if(cluster.installs("pg-ha-pgbackrest"))
-**Archiving** goes through `pg-ha-pgbackrest`, which writes to PostgreSQL's log. It skips a repository that is down, and a dead leader's leftover WAL.${cluster.installs("pg-ha-may-fetch") ? " `pg-ha-may-fetch` keeps a replica from replaying past the next leader." : ""} You can put pgBackRest's own commands into `archive_command` and `restore_command` instead. A promotion can then take minutes, or stop archiving.
+**Archiving** goes through `pg-ha-pgbackrest`, which writes to PostgreSQL's log. After a promotion, it sends the WAL that earlier leaders didn't archive. It also skips a repository that is down, and a dead leader's leftover WAL.${cluster.installs("pg-ha-may-fetch") ? " `pg-ha-may-fetch` keeps a replica from replaying past the next leader." : ""} You can put pgBackRest's own commands into `archive_command` and `restore_command` instead. A promotion can then take minutes, stop archiving, or leave a gap.
 
 @endif
 @if(cluster.installs("pg-ha-may-promote"))

@@ -2,17 +2,7 @@
 !{var api = cluster.view().curlToPatroni() + " -fsS -m 5 \"" + cluster.urls().patroni("$address");}
 query() (cd / && timeout 60 runuser -u postgres -- ${cluster.platform().binDir()}/psql -p 5432 -XAtwc "$1")
 
-ctl() (
-	set -a
-	# shellcheck source=/dev/null
-	. /etc/patroni_env.conf
-	@if(cluster.existingEtcd())
-	# shellcheck source=/dev/null
-	. /etc/patroni/etcd/environment
-	@endif
-	timeout --foreground 600 patronictl -c ${cluster.platform().paths().patroni()} "$@"
-)
-
+@template.bundle.config_ctl(cluster = cluster)
 # Prints leader or replica, and fails unless this member leads or streams. Patroni's /replica also passes for a
 # member that has diverged.
 role() {

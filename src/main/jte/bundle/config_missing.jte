@@ -6,7 +6,7 @@ The timeouts, health checks, TLS and replication are the same${cluster.addOns().
 
 | the Ansible zip adds | without it |
 |---|---|
-| playbooks that check, change, update${cluster.addOns().backedUp() ? ", restore" : ""} and upgrade the cluster | You do that by hand, and nothing checks the packages' versions. |
+| playbooks that check, change, update and upgrade the cluster | You do that by hand, and nothing checks the packages' versions. |
 @if(!cluster.single() && cluster.etcdOnDatabaseHosts() && cluster.platform().etcdApi() == Platform.EtcdApi.V3)
 | a timer that keeps etcd's leader off PostgreSQL's leader | A failover takes several seconds longer if both leaders fail together. |
 @endif
@@ -20,7 +20,7 @@ The timeouts, health checks, TLS and replication are the same${cluster.addOns().
 | a watcher for PgBouncer, and ${cluster.direct() ? "a check of it for the VIP" : "switchovers that only pause pooled clients"} | A hanging PgBouncer causes no failover, and a switchover closes pooled sessions. |
 @endif
 @if(cluster.addOns().backedUp())
-| checks of the backups, and replicas that are built from them | Nothing reports a missing backup, and a new replica is cloned from the leader. |
+| checks of the backups, the recovery of one table, and replicas that are built from them | Nothing reports a missing backup, and a new replica is cloned from the leader. |
 @endif
 | monitoring, ${cluster.tls() ? "a check of the certificates' expiry, " : ""}log limits and systemd sandboxes | You set these up yourself. |
 | a unit that restores the firewall rules | A restart of `nftables.service` removes them, until you run `nft -f /etc/pg-ha/firewall.nft`. |

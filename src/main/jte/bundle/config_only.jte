@@ -123,6 +123,12 @@ Once the replicas stream again and have caught up, return to strict mode:
     ${patronictl} edit-config --force -s synchronous_mode=${cluster.plan().synchronous().quorum() ? "quorum" : "true"} -s maximum_lag_on_failover=${cluster.plan().maximumLagOnFailover()} -s primary_start_timeout=${cluster.plan().patroni().primaryStartTimeout()}
 
 @endif
+@if(cluster.plan().synchronous().on())
+## Commits that don't wait
+
+@template.patroni.weak_commits(cluster = cluster)
+
+@endif
 @template.bundle.automatic(cluster = cluster)
 @if(!el)
 @template.bundle.config_missing(cluster = cluster)
@@ -132,8 +138,7 @@ Once the replicas stream again and have caught up, return to strict mode:
 
 - To change the cluster, edit `answers.yaml`, and run the advisor's `bundle` command here. A folder `former/` means that its printed commands haven't finished.
 @if(cluster.addOns().backedUp())
-- Watch the backups with `su - postgres -c 'pgbackrest info'`, and practise a [restore](https://pgbackrest.org/user-guide${el ? "-rhel" : ""}.html#restore) on a spare host. Without `secrets/backup-passphrase`, you can't restore them.
-- If `${dev.pghaadvisor.component.addon.Backups.STATE}/gap` appears, WAL was dropped to keep the disk from filling. Fix the repository, take a backup and delete that file.
+- Watch the backups, and practise a restore, as in [RESTORE.md](RESTORE.md). Without `secrets/backup-passphrase`, you can't restore them.
 @else
 - Set up backups.${cluster.single() ? "" : " Mistakes are replicated immediately."}
 @endif

@@ -96,7 +96,7 @@ PostgreSQL stops, and Patroni ${cluster.plan().patroni().primaryStartTimeout() =
 Often, someone ran `hactl pause`, which turns off automatic failover.
 
 - **Check:** `ansible-playbook status.yml` names the cause.
-- **Fix:** run the command that it prints, such as `hactl resume`.
+- **Fix:** follow its steps in their order. They say which commands can lose commits.
 
 ### 10. There is no leader after several hosts were rebooted or updated
 

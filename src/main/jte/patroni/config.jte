@@ -182,9 +182,9 @@ postgresql:
   # this setting, Patroni rebuilds the member after any failed rewind, even one caused by stopping Patroni
   # (patroni, rewind.py, execute). Don't stop Patroni while its log shows "running pg_rewind".
   remove_data_directory_on_rewind_failure: true
-  @if(Backups.skipsInSwitchovers(host))
-  # Members skip the backup repository during a switchover, but the next leader needs it to choose an unused timeline.
-  pre_promote: /bin/sh -c "rm -f ${Backups.SWITCHOVER} || true"
+  @if(host.addOns().backedUp())
+  # A replica sometimes skips the backup repository, but the next leader needs it to choose an unused timeline.
+  pre_promote: /bin/sh -c "rm -f ${Backups.skipMarkers(host)} || true"
   @endif
   @else
   # Don't promote this member after the other site has taken over.

@@ -6,7 +6,7 @@
 !{var pages = HugePages.of(cluster.plan());}
 ### There is no leader, but a replica is healthy
 
-Run `ansible-playbook status.yml`. It says why Patroni promotes no replica, and prints the command that helps. The usual causes are a missing replica and a missing watchdog.${cluster.plan().synchronous().strict() ? "" : " Another is a lag above `maximum_lag_on_failover`. If you raise that limit, the next `site.yml` sets it back."}
+Run `ansible-playbook status.yml`. It says why Patroni promotes no replica, and prints the command that helps. The usual causes are a missing replica and a missing watchdog.${cluster.plan().synchronous().strict() ? "" : " Another is a lag above `maximum_lag_on_failover`. Raising that limit loses the commits that the replica lacks, and the next `site.yml` sets it back."}
 
 @if(cluster.plan().synchronous().quorum())
 Patroni only promotes a replica after comparing it with enough others, because the latest commits might be on any `Quorum Standby`. To avoid data loss, first try to recover the old leader or a missing replica. If those hosts are gone for good, run `hactl failover ${cluster.name()} --candidate HOST`, where HOST is the member on which `SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())` is highest. Transactions that only reached the missing hosts are lost.
@@ -32,13 +32,19 @@ Until a new cluster has its first replica, Patroni 4.1.4 writes the invalid valu
 @endif
 
 @endif
+@if(cluster.plan().synchronous().on())
+### Commits that don't wait
+
+@template.patroni.weak_commits(cluster = cluster)
+
+@endif
 ### Two hosts accept writes
 
 @template.patroni.stale_leader(patronictl = "hactl")
 
 ### `status.yml` reports different clusters
 
-`initdb` gives each cluster its own system identifier, so one of the listed places belongs to another cluster. Check that every disk is mounted, and find out which cluster has your data before you delete anything. Patroni exits on a member whose identifier differs from etcd's. If that member is the stranger, move its data folder aside, and Patroni clones the leader.
+`initdb` gives each cluster its own system identifier, so one of the listed places belongs to another cluster. Check that every disk is mounted, and find out which cluster has your data before you delete anything. Patroni exits on a member whose identifier differs from etcd's. If that member is the stranger, stop Patroni there, and move its data folder aside. Once you start Patroni, it clones the leader.
 
 ### The leader is running, but no client can connect
 
@@ -50,8 +56,8 @@ Until a new cluster has its first replica, Patroni 4.1.4 writes the invalid valu
 
 - Fix any password, certificate, network or disk problem. Streaming resumes automatically or after `hactl restart ${cluster.name()} HOST`.
 - If the log says `forked off current database system timeline`, the replica has replayed WAL that the new leader never had. Within about a minute, `pg-ha-divergence.timer` restarts Patroni there, and Patroni rewinds the replica. The timer tries this once, and not in maintenance mode. To do it yourself, run `systemctl restart patroni`.
-- If the replica's data is damaged, or the leader no longer has the required WAL, run `hactl reinit ${cluster.name()} HOST`. **This command deletes the replica's data first, so make sure that the leader is healthy.**
-- If the replica's slot was lost, run `SELECT pg_drop_replication_slot('HOST')` on the leader before you rebuild the replica. In the slot name, use `_` for any character that isn't a letter or digit.
+- If the replica's data is damaged, or the leader no longer has the required WAL, run `hactl reinit ${cluster.name()} HOST`. **This command deletes the replica's data first, with any commits that only this host has. Make sure that the leader is healthy.**
+- If the replica's slot was lost, run the `pg-ha-cluster renew-slot` command that `status.yml` prints before you rebuild the replica.
 
 ### A former leader logs `password authentication failed`
 
@@ -63,7 +69,7 @@ Copying ${copying.rebuild().gigabytes()} GB takes ${copying.rebuild().time()} at
 
 ### A former leader stays in `starting`
 
-If the member started before it could be rewound, `pg-ha-divergence.timer` restarts Patroni within about a minute, and Patroni rewinds it. If startup still lasts longer than it should take to copy the WAL, `pg_rewind` was probably interrupted. Rewinds are interrupted when the new leader also fails. If a rewind from a healthy leader fails, Patroni deletes the former leader's data and rebuilds that member. Don't stop Patroni or reboot the host while the last lines of `journalctl -u patroni` show `running pg_rewind`. If the log shows no progress for several minutes and there is a new leader, rebuild the former leader with `hactl reinit ${cluster.name()} HOST`. `pg-ha-cluster healthy` gives the same advice.
+If the member started before it could be rewound, `pg-ha-divergence.timer` restarts Patroni within about a minute, and Patroni rewinds it. If startup still lasts longer than it should take to copy the WAL, `pg_rewind` was probably interrupted. Rewinds are interrupted when the new leader also fails. If a rewind from a healthy leader fails, Patroni deletes the former leader's data and rebuilds that member. Don't stop Patroni or reboot the host while the last lines of `journalctl -u patroni` show `running pg_rewind`. If the log shows no progress for several minutes and there is a new leader, rebuild the former leader with `hactl reinit ${cluster.name()} HOST --force`. That deletes any commits that only this host has, so copy its data directory first if you might need them.
 
 @if(pages.isPresent())
 ### Huge pages aren't used

@@ -1,7 +1,9 @@
 """Tests that a logical copy reports its errors, and that its cutover proves the contents."""
 
 import contextlib
+import re
 import threading
+from pathlib import Path
 
 import psycopg2
 from cutovers import AWKWARD, LATER, REWRITE, CutoverTest, Killed, after, kill
@@ -12,6 +14,19 @@ from pg_ha.servers import until
 
 
 class LogicalTests(CutoverTest):
+    def test_the_guides_statements_free_a_source_that_was_given_up(self):
+        self.copy("logical")
+        for change in ("DISABLE", "SET (slot_name = NONE)"):
+            self.cluster.sql(f"ALTER SUBSCRIPTION pg_ha_import {change}")
+        self.cluster.sql("DROP SUBSCRIPTION pg_ha_import")
+        self.source.sql("SELECT pg_terminate_backend(active_pid, 30000) FROM pg_replication_slots")
+        left = "SELECT slot_name FROM pg_replication_slots UNION ALL SELECT pubname FROM pg_publication"
+        self.assertTrue(self.source.sql(left))
+        guide = Path(__file__).parents[3] / "main/jte/importing/guide.jte"
+        for statement in re.findall(r"(?m)^    ((?:SELECT|DROP) .*pg_ha_import.*;)$", guide.read_text()):
+            self.source.sql(statement)
+        self.assertEqual(self.source.sql(left), [])
+
     def test_a_logical_copy_under_writes_and_changes(self) -> None:
         self.source.sql(AWKWARD)
         self.copy("logical")

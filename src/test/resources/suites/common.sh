@@ -80,6 +80,12 @@ says() {
 }
 refused() { says "$1" not "${@:2}"; }
 
+# printed FILE PATTERN: prints the first command in a guide that matches. It can be in backticks or on its own line.
+printed() {
+	{ sed -n '/^```sh/,/^```$/p; s/^    //p' "$1"; grep -oP '`[^`]+`' "$1" | tr -d '`'; } | grep -E -- "$2" | sed -n 1p ||
+		echo "echo 'the guide lacks this command' >&2; exit 1"
+}
+
 # start_writer [PROGRAM]
 start_writer() {
 	rm -f ~/writer.started ~/writer.stop

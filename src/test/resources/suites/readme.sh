@@ -56,6 +56,7 @@ if 'backupHostName' in inventory: inventory.update(backupHostSshUser='ops', back
 	small=$(echo ~/small/*)
 	ln -s "$small" ~/current
 	echo "= files in the zip: $(find "$small" -type f | wc -l)"
+	! grep -q s3-key "$small/README.md" || (cd "$small" && s3_keys)
 	read_steps "$small/README.md"
 	for step in ~/steps/??; do
 		case $(cat "$step.on") in

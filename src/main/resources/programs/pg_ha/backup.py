@@ -11,7 +11,6 @@
   pg-ha-backup acknowledge  clears that alert
 """
 
-import contextlib
 import datetime
 import fcntl
 import itertools
@@ -19,9 +18,8 @@ import shutil
 import sys
 import time
 from collections.abc import Callable, Iterator
-from pathlib import Path
 
-from pg_ha import config, lost_wal, sites
+from pg_ha import archiver, config, lost_wal, sites
 from pg_ha.repository import FOREIGN, SEGMENT, Chain, Repository, choose, last_timeline, pgbackrest, position, state
 from pg_ha.system import Failure, become_postgres, dispatch, leads, sql, utc, write
 
@@ -71,30 +69,6 @@ def gaps(repository: Repository) -> Iterator[tuple[int, int]]:
                 yield max(until, moment), later["timestamp"]["stop"]
 
 
-def send(file: Path) -> None:
-    pgbackrest("--no-archive-async", "--reset-archive-push-queue-max", "archive-push", str(file))
-
-
-def send_inherited(chain: Chain) -> None:
-    """A replica marks WAL as archived when it receives it, so its promotion skips what a dead leader hadn't sent."""
-    folder = config.section("postgresql").path("data_dir") / "pg_wal"
-    # PostgreSQL's search for the latest timeline ends at the first missing history (timeline.c, findNewestTimeLine).
-    for timeline in range(last_timeline(chain.repository.backups[0]) + 1, chain.timeline):
-        history = folder / f"{timeline:08X}.history"
-        if history.exists() and history.name not in chain.repository.entries:
-            send(history)
-    last, _, gap = chain.wal()
-    if not gap:
-        return
-    archived = chain.archived(last + 1)
-    for file in sorted(folder.glob("[0-9A-F]" * 24)):
-        timeline, number = int(file.name[:8], 16), int(file.name[8:16] + file.name[22:], 16)
-        # Only the files before a timeline's fork are complete.
-        complete = timeline < chain.timeline and number < chain.ends.get(timeline, 0) // SEGMENT
-        if complete and number > last and number not in archived:
-            send(file)
-
-
 def reach(chain: Chain) -> tuple[int, bool]:
     """Returns the time up to which WAL is complete, and whether a gap follows."""
     lost_wal.withdraw(chain)
@@ -134,6 +108,10 @@ def status(repository: Repository) -> None:
         print(STANDBY)
         return
     require_own(repository)
+    if on_database_host() and leads():
+        if archiver.await_repair():
+            repository = Repository()
+        archiver.require_sole_writer(repository)
     chain = Chain(repository, repository.timeline())
     until, gap = reach(chain)
     taken = chain.backup["timestamp"]["stop"]
@@ -146,6 +124,11 @@ def status(repository: Repository) -> None:
         for start, end in gaps(repository):
             print(f"This site's backups have a gap from {utc(start)} to {utc(end)}.")
         print("For a time when the other site led, the playbooks try that site's backups, which weren't checked here.")
+    if gap and max(chain.clashes, default=0) >= position(chain.backup["lsn"]["start"]) // SEGMENT:
+        raise Failure(
+            f"Two leaders used one timeline, so changes after {utc(until)} can't be restored yet. "
+            "The next backup repairs that, and starts within 15 minutes."
+        )
     if gap:
         raise Failure(
             f"WAL is missing after {utc(until)}, so later changes can't be restored yet. After a failover, this can "
@@ -174,10 +157,6 @@ def check() -> None:
         write(checked, " ".join(["0", *known]) + "\n")
         raise
     write(checked, f"1 {repository.last_backup()}\n")
-    if on_database_host() and leads():
-        # If this fails, the status below names the cause or the gap.
-        with contextlib.suppress(Failure):
-            send_inherited(Chain(repository, repository.timeline()))
     status(repository)
     if lost := lost_wal.read():
         raise Failure(

@@ -159,6 +159,12 @@ class Repository:
         # Check the WAL directories too, because pgBackRest might have dropped the history file.
         return sorted({int(name[:8], 16) for name in self.entries if re.match("[0-9A-F]{8}", name)})
 
+    def newest_wal(self) -> str:
+        """Returns the name of the newest timeline's last WAL file, or only its number if it has none."""
+        newest = f"{self.timeline():08X}"
+        folders = [name for name in self.entries if re.fullmatch(newest + "[0-9A-F]{8}", name)]
+        return max((name[:24] for name in self.files("/" + max(folders))), default=newest) if folders else newest
+
     def timeline(self, moment: float | None = None) -> int:
         """Returns the newest timeline, or the last one before a restore that rolled back past the given time."""
         newest = 1
@@ -204,6 +210,8 @@ class Chain:
             which = " from before that time" if moment else ""
             raise Failure(f"There is no backup{which} to restore." + "".join(oldest[:1]))
         self.backup = usable[-1]
+        # The files in which the repository has another server's WAL, as far as archived() has read.
+        self.clashes: dict[int, int] = {}
 
     def archived(self, first: int) -> dict[int, int]:
         """Returns the upload time of each WAL file that leads to the timeline, from the first number's folder on."""
@@ -213,13 +221,15 @@ class Chain:
                 continue
             if int(folder[:8], 16) not in self.ends or int(folder[8:], 16) < first >> 8:
                 continue
+            timeline = int(folder[:8], 16)
+            begin = max((end for parent, end in self.ends.items() if parent < timeline), default=0)
             for name, entry in self.repository.files("/" + folder).items():
-                if re.match("[0-9A-F]{24}-", name) and not name.endswith(".tmp"):
+                if re.match("[0-9A-F]{24}(-|[.]clash)", name) and not name.endswith(".tmp"):
                     number = int(name[8:16] + name[22:24], 16)
                     # The WAL file that contains a timeline switch is read from the newer timeline.
-                    if number < self.ends[int(name[:8], 16)] // SEGMENT:
-                        archived[number] = entry["time"]
-        return archived
+                    if begin // SEGMENT <= number < self.ends[timeline] // SEGMENT:
+                        (self.clashes if name.endswith(".clash") else archived)[number] = entry["time"]
+        return {number: uploaded for number, uploaded in archived.items() if number not in self.clashes}
 
     def wal(self) -> tuple[int, int, bool]:
         """Returns the number and time of the last WAL file that recovery reaches, and whether a gap stops it there."""
@@ -228,4 +238,4 @@ class Chain:
         last = first - 1
         while last + 1 in archived:
             last += 1
-        return last, archived.get(last, 0), max(archived, default=0) > last
+        return last, archived.get(last, 0), max(archived | self.clashes, default=0) > last

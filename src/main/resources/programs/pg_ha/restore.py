@@ -22,7 +22,7 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from pg_ha import config, copies, head_start, member, phases, tables
+from pg_ha import archiver, config, copies, head_start, member, phases, tables
 from pg_ha.copies import AUTO, COMPLETE, REHEARSAL, REPLACEMENT, TABLES, Copy, data, moment_of, plan
 from pg_ha.jobs import Job, Request, report
 from pg_ha.repository import SEGMENT, Chain, Repository, pgbackrest, position, state
@@ -66,7 +66,12 @@ def flush() -> None:
     if leads() and sql("SELECT system_identifier FROM pg_control_system()") == Repository().system:
         # Recovery stops at the first commit after its target, so such a commit must exist.
         sql("SET synchronous_commit = local; SELECT pg_logical_emit_message(true, 'pg-ha', '')")
+        last = archiver.open_file()
         pgbackrest("check")
+        # That only looked for a name, which another server's file can have too.
+        archiver.await_file(last)
+        archiver.await_repair()
+        archiver.require_sole_writer(Repository())
 
 
 def show_plan(target: str, *replaced: Copy) -> None:

@@ -19,7 +19,7 @@ for name; do
 	"postgresql$major-server" | "postgresql$major-contrib") name=postgresql-$major ;;
 	patroni-etcd) name=python3-etcd ;;
 	"pg_cron_$major") name=postgresql-$major-cron ;;
-	firewalld | openssl | patroni | haproxy | keepalived | pgbouncer) ;;
+	firewalld | openssl | patroni | haproxy | keepalived | pgbouncer | pgbackrest) ;;
 	*) echo "No match for argument: $name" >&2; exit 1 ;;
 	esac
 	packages="$packages $name"
@@ -32,7 +32,7 @@ printf '#!/bin/sh\nexit 101\n' >/usr/sbin/policy-rc.d
 chmod 755 /usr/sbin/policy-rc.d
 # shellcheck disable=SC2086 # a list of names
 DEBIAN_FRONTEND=noninteractive apt-get install -qqy --no-install-recommends curl $packages >/dev/null
-for unit in etcd patroni haproxy keepalived pgbouncer postgresql; do rm -f "/etc/systemd/system/multi-user.target.wants/$unit.service"; done
+for unit in etcd patroni haproxy keepalived pgbouncer pgbackrest postgresql; do rm -f "/etc/systemd/system/multi-user.target.wants/$unit.service"; done
 
 getent group nobody >/dev/null || groupadd -r nobody
 install -d -o postgres -g postgres -m 700 /var/lib/pgsql "/var/lib/pgsql/$major"

@@ -87,6 +87,10 @@ public final class Bundles {
 	private static List<BundleFile> configOnly(Cluster cluster) {
 		List<BundleFile> files = new ArrayList<>(List.of(page(cluster, "README.md", "config_only"),
 				page(cluster, "CONNECT.md", "connect"), runnable(cluster, "install.sh", "config_install")));
+		if (cluster.addOns().backedUp()) {
+			files.add(page(cluster, "RESTORE.md", "config_restore_guide"));
+			files.add(runnable(cluster, "restore.sh", "config_restore"));
+		}
 		cluster.hosts().forEach((host) -> files.addAll(placed(host)));
 		return files;
 	}

@@ -42,7 +42,11 @@ public record Ssh(ClusterPlan plan) {
 	 * The command that copies the small zip's script and a host's folder to that host.
 	 */
 	public String copy(String host) {
-		return "scp -rp %sinstall.sh hosts/%s %s:".formatted(options(host), host, copyTo(host));
+		return copy(host, "install.sh hosts/" + host);
+	}
+
+	public String copy(String host, String paths) {
+		return "scp -rp %s%s %s:".formatted(options(host), paths, copyTo(host));
 	}
 
 	/** Address for scp, with brackets around an IPv6 address. */

@@ -44,11 +44,11 @@ class SmallZipTests {
 			"(?<![\\w.-])[\\w.-]*\\w[.](yml|md|py|sh|sql|json|toml|nft|ini|cfg)\\b|\\bpg-ha-(?!ca[.]crt)[a-z-]+[a-z]|\\bhactl\\b");
 
 	/**
-	 * Patroni's sources, a name in the user's own dnf setup, a script of
+	 * Patroni's own files, a name in the user's own dnf setup, a script of
 	 * postgresql-common, and the frameworks' own files.
 	 */
-	private static final Pattern ELSEWHERE = Pattern
-		.compile("(ha|api|config|rewind|settings|manage)[.]py|database[.]yml|apt[.]postgresql[.]org[.]sh");
+	private static final Pattern ELSEWHERE = Pattern.compile(
+			"(ha|api|config|rewind|settings|manage)[.]py|patroni[.]dynamic[.]json|database[.]yml|apt[.]postgresql[.]org[.]sh");
 
 	/**
 	 * The lines that only the full bundle's programs need, and the playbooks' way to the

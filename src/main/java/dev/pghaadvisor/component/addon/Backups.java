@@ -146,6 +146,11 @@ public final class Backups implements Component {
 		return guardsElections(host) && host.platform().installed();
 	}
 
+	/** The files that make a replica's restore_command skip the repository. */
+	public static String skipMarkers(HostView host) {
+		return STATE + "/down" + (skipsInSwitchovers(host) ? " " + SWITCHOVER : "");
+	}
+
 	/**
 	 * Returns whether backups are started from this host. pgBackRest runs backups on the
 	 * host where the repository is configured.

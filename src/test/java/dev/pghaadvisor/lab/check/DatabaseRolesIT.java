@@ -64,6 +64,9 @@ class DatabaseRolesIT {
 			keep
 			sql reader app 'TABLE shop.early'
 			sql worker app 'DELETE FROM late'
+			say dropped as in the guide
+			as psql -X -c 'DROP DATABASE "My-Billing";' -c 'DROP ROLE "My-Billing:read", "My-Billing:write";' \\
+				-c 'DROP ROLE "Bill-Owner";' -c 'DROP ROLE "worker";'
 			say in the log
 			grep -c 'SCRAM-SHA\\|another-password' /tmp/trial.log || true
 			""";
@@ -112,6 +115,11 @@ class DatabaseRolesIT {
 					  database made by hand exists in PostgreSQL but not in these files: it stays until you drop it
 					  early
 					  no: permission denied for table late
+					== dropped as in the guide
+					DROP DATABASE
+					DROP ROLE
+					DROP ROLE
+					DROP ROLE
 					== in the log
 					0
 					""");

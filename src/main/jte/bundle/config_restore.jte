@@ -1,0 +1,116 @@
+@import dev.pghaadvisor.component.addon.Backups
+@import dev.pghaadvisor.plan.shape.Role
+@param dev.pghaadvisor.bundle.Cluster cluster
+#!/bin/sh
+# Restores the backups of the cluster ${cluster.name()}. Run it as root on a database host, as RESTORE.md describes.
+#   sh restore.sh practice TIME   starts a restored copy beside the cluster, and writes nothing to the repository
+#   sh restore.sh discard         stops and deletes that copy
+#   sh restore.sh cluster TIME    once every member is stopped: restores a copy, and starts this host as its leader
+#   sh restore.sh rejoin          afterwards, on each other host: clones the new leader
+# TIME is a time such as 2030-01-31T14:05:00Z, or latest. With reachable, a restore can end at a gap in the archive.
+# No command deletes a member's data, and you can repeat each one after an interruption.
+set -eu
+export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"
+cd /
+cluster='${cluster.name()}'
+data=${cluster.dataDir()}
+bin=${cluster.platform().binDir()}
+wal_command=${Backups.WAL}
+work=${Backups.STATE}/restore
+copy=$(dirname $data)/copy
+port=5499
+
+fail() { echo "restore.sh: $*" >&2; exit 1; }
+# The copy's server outlives this script, so it must not inherit the lock.
+as_postgres() { runuser -u postgres -- "$@" 9>&-; }
+runs() { as_postgres $bin/pg_ctl status -D "$1" >/dev/null 2>&1; }
+control() { $bin/pg_controldata "$1" 2>/dev/null | sed -n "s/^$2: *//p"; }
+
+@template.bundle.config_ctl(cluster = cluster)
+# answering PATH: prints the addresses of the members whose Patroni answers this request with success.
+answering() {
+	@for(var member : cluster.view().members(Role.POSTGRESQL))
+	! ${cluster.view().curlToPatroni()} -fs -m 3 -o /dev/null "${cluster.urls().patroni(member.address())}$1" || echo ${member.address()}
+	@endfor
+}
+
+@template.bundle.config_restore_copy()
+@raw### Replace the cluster's data
+
+require_stopped_here() {
+	! systemctl -q is-active patroni || fail "Patroni is running on this host, so nothing was changed. Follow the steps in RESTORE.md"
+	# In maintenance mode, Patroni leaves PostgreSQL running.
+	! runs $data || fail "PostgreSQL is still running on this host. Stop it: runuser -u postgres -- $bin/pg_ctl stop -D $data"
+}
+
+require_stopped() {
+	require_stopped_here
+	running=$(answering /patroni | xargs)
+	[ -z "$running" ] || fail "Patroni is running on $running, so nothing was changed. Stop it there"
+	members=$(ctl list -f tsv) || fail "etcd doesn't answer, so nothing was changed. Start it on most of its hosts"
+	case $members in *"	Leader	"*) fail "a member still holds the leader lock, so nothing was changed. Stop it, and try again in a minute" ;; esac
+}
+
+set_aside() {
+	[ -e $data ] || return 0
+	aside=$(dirname $data)/before-restore-$(date +%Y%m%d-%H%M%S)
+	mv -T $data "$aside"
+	echo "This host's previous data is in $aside."
+}
+
+lead() {
+	as_postgres $bin/pg_ctl stop -s -D "$copy" -t 86400
+	mv "$copy/postgresql.auto.conf.kept" "$copy/postgresql.auto.conf"
+	# Patroni would take its shared settings from this file, as they were during the backup.
+	rm -f "$copy/patroni.dynamic.json"
+	# A host might have rebooted meanwhile.
+	require_stopped
+	# Without data and without keys in etcd, Patroni would create an empty cluster. So the keys go last.
+	trap '' INT HUP
+	set_aside
+	mv -T "$copy" $data
+	sync "$(dirname $data)"
+	printf '%s\n' $cluster 'Yes I am aware' | ctl remove $cluster >/dev/null
+	systemctl start patroni
+	trap - INT HUP
+	for _ in $(seq 90); do
+		[ -z "$(answering /primary)" ] || return 0
+		sleep 2
+	done
+	fail "this host has the restored data, but doesn't lead yet. Read journalctl -u patroni"
+}
+
+### Start here
+
+case $#:${1:-} in
+2:practice | 2:cluster) read_target "$2" ;;
+1:discard | 1:rejoin) ;;
+*) fail "usage: sh restore.sh practice TIME | discard | cluster TIME | rejoin. TIME is latest, or a time such as 2030-01-31T14:05:00Z" ;;
+esac
+[ "$(id -u)" -eq 0 ] || fail "run this as root"
+{ grep -qsxF "[$cluster]" /etc/pgbackrest/pgbackrest.conf && [ -x $wal_command ]; } || fail "run this on a database host of the cluster $cluster"
+exec 9>/run/restore.sh.lock
+flock -n 9 || fail "another restore.sh is running on this host"
+
+case $1 in
+practice)
+	restore_copy off
+	echo "To look at the copy, run: runuser -u postgres -- $bin/psql -p $port DATABASE"
+	echo "To delete it, run: sh restore.sh discard"
+	;;
+discard) discard ;;
+cluster)
+	require_stopped
+	# Without an archive_command, the new timeline's WAL waits until Patroni starts.
+	restore_copy on
+	lead
+	echo "This host leads with the restored data. Continue with the next step in RESTORE.md."
+	;;
+rejoin)
+	require_stopped_here
+	[ -n "$(answering /primary)" ] || fail "the cluster has no leader, so nothing was changed. First restore one host"
+	set_aside
+	systemctl start patroni
+	echo "This host is cloning the leader."
+	;;
+esac@endraw

@@ -1,0 +1,121 @@
+@import dev.pghaadvisor.component.addon.Backups
+@import dev.pghaadvisor.plan.Restore
+@import dev.pghaadvisor.plan.inventory.InventoryFields
+@import dev.pghaadvisor.plan.shape.Role
+@param dev.pghaadvisor.bundle.Cluster cluster
+!{var view = cluster.view();}
+!{var where = cluster.addOns().s3() ? "the leader" : view.names(Role.PGBACKREST);}
+!{var home = cluster.dataDir().substring(0, cluster.dataDir().lastIndexOf('/'));}
+!{var list = "patronictl -c " + cluster.platform().paths().patroni() + " list";}
+# Restore ${cluster.name()}
+
+pgBackRest takes a backup every day at ${view.text(InventoryFields.BACKUP_TIME)}, and archives WAL at least every ${Restore.ARCHIVE_TIMEOUT} s. You can restore any time in the last ${view.text(InventoryFields.BACKUP_RETENTION_DAYS)} days, unless the archive has a [gap](#gaps).
+
+**Use `restore.sh`, not a plain `pgbackrest restore`.** A copy that starts with the cluster's settings writes to your real archive, and Patroni ignores its target time. The script needs space for a second copy of the database in `${home}`, and doesn't support tablespaces.
+
+Copy the script to the database hosts. Run all later commands there as root, in the folder that you copied to.
+
+On your machine:
+
+```sh
+@for(String name : cluster.names(Role.POSTGRESQL))
+${cluster.ssh().copy(name, "restore.sh")}
+@endfor
+```
+
+## Practise
+
+This starts a restored copy beside the cluster, and changes neither the cluster nor the repository. Do it now, every few months, and after each outage of the repository.
+
+On ${cluster.single() ? "the server" : "a replica"}:
+
+```sh
+sh restore.sh practice latest
+```
+
+**Check the time of the last restored commit,** which the script prints. If your applications are writing, it should be at most ${2 * Restore.ARCHIVE_TIMEOUT / 60} minutes before you began. To see an earlier state, enter a time with its zone for `latest`, such as `2030-01-31T14:05:00Z`. `Z` means UTC, so 14:05 in Berlin in winter is `14:05:00+01:00`.
+
+The copy keeps running on a local socket, so that you can read it. Delete it when you have finished:
+
+```sh
+runuser -u postgres -- ${cluster.platform().binDir()}/psql -p 5499 ${cluster.database()}
+sh restore.sh discard
+```
+
+## Restore the cluster
+
+**This undoes all later changes in every database, including changed passwords.** First find the right time with a practice run. The cluster is down for about as long as that run takes${cluster.plan().synchronous().strict() ? ", and commits then wait until one replica is cloned" : ""}. Patroni's shared settings return to those in its file.
+
+@if(cluster.single())
+Stop your applications, and then Patroni.
+
+On the server:
+@else
+Stop your applications, and note the leader in `${list}`. Then stop Patroni. If you can't reach a host, turn it off until the restore is over.
+
+On each replica, and then on the leader:
+@endif
+${"\n"}```sh
+systemctl stop patroni
+```
+
+Enter a time just before the mistake, or `latest`. The script prints the time of the last restored commit, and starts this host with the restored data. If it fails before it moves the previous data, you can go back with `systemctl start patroni`${cluster.single() ? "" : ", first on the former leader"}.
+
+On ${cluster.single() ? "the server" : "the former leader"}:
+
+```sh
+sh restore.sh cluster 2030-01-31T14:05:00Z
+```
+
+@if(!cluster.single())
+On each other database host:
+
+```sh
+sh restore.sh rejoin
+```
+
+@endif
+Check the data, and then take a new backup. If the time was wrong, repeat these steps with an earlier or a later one.
+
+On ${where}:
+
+```sh
+systemctl start pg-ha-backup.service
+```
+
+Each restore keeps the previous data in `${home}/before-restore-*`. Delete those folders once you are sure, because they might have the only copy of the undone commits.
+
+## If all database hosts are lost
+
+You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.
+
+1. Stop your applications, or they will write to an empty database.
+2. Give the new hosts the same addresses. Copy their folders and run `sh install.sh` on them, as in the README. Use this folder, because the backups need its `secrets/`.
+3. [Restore the cluster](#restore-the-cluster) to `latest`. Any database host can act as the former leader.
+4. Run `sh install.sh finish` on the new hosts.
+
+## Gaps
+
+Nothing alerts you in this zip, so have your monitoring watch the age of the last backup:
+
+```sh
+runuser -u postgres -- pgbackrest --stanza=${view.stanza()} info
+```
+
+That command says "ok" even if WAL is missing. A new leader sends the WAL that earlier leaders didn't archive, but three kinds of gap remain:
+
+| cause | how you notice |
+|---|---|
+| Over ${Restore.queue(cluster.plan())} MB of WAL waited for the repository, so some was dropped to protect the disk. | `${Backups.STATE}/gap` appears on the leader. |
+| A member was promoted while the repository was down, and reused a short-lived leader's timeline number. | The same file appears. |
+| The leader changed while archiving was behind, and the new leader no longer had the oldest missing WAL. | **Only a practice run shows this.** |
+
+In each case, fix the repository, and run `systemctl start pg-ha-backup.service` on ${where}. Delete the file `gap` once a practice run passes. The time between the gap and that backup can't be restored.
+
+`restore.sh` refuses to end at a gap. If the cluster's data is gone, enter `reachable` as the time to get everything before the gap. After a reused timeline, that can include commits that the cluster had discarded.
+
+## The repository has a stray timeline
+
+If `restore.sh` reports this on a host that has been down, use a current member instead. Without one, move `${cluster.dataDir()}` aside while Patroni is stopped, and repeat the command.
+
+@template.backups.stray_timeline(cluster = cluster)

@@ -1,0 +1,68 @@
+"""Checks on the leader what the repository's file names can't show: that the archive is this leader's own."""
+
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+from pg_ha import config
+from pg_ha.repository import Repository, state
+from pg_ha.system import Failure, sql
+
+# After a failure, PostgreSQL calls the archive_command again within 60 s (pgarch.c, PGARCH_AUTOWAKE_INTERVAL).
+PATIENCE = 90
+
+
+def wal() -> Path:
+    return config.section("postgresql").path("data_dir") / "pg_wal"
+
+
+def open_file() -> str:
+    """Right after a switch, only the insert position is inside the new file."""
+    return sql("SELECT pg_walfile_name(pg_current_wal_insert_lsn())")
+
+
+def wait_while(busy: Callable[[], bool], problem: str) -> bool:
+    """Returns whether it had to wait."""
+    for seconds in range(PATIENCE):
+        if not busy():
+            return seconds > 0
+        time.sleep(1)
+    raise Failure(f"{problem} See journalctl -u patroni on the leader.")
+
+
+def await_file(name: str) -> None:
+    wait_while((wal() / f"archive_status/{name}.ready").exists, f"{name} is still waiting to be archived.")
+
+
+def is_repairing() -> bool:
+    """Until its list of inherited files is empty, the archive_command keeps one file in the queue."""
+    timeline = max((path.stem for path in wal().glob("*.history")), default="")
+    if not timeline:
+        return False
+    try:
+        return (state() / f"inherited.{timeline}").stat().st_size > 0
+    except FileNotFoundError:
+        return any(wal().glob("archive_status/*.ready"))
+
+
+def await_repair() -> bool:
+    return wait_while(
+        is_repairing,
+        "This leader hasn't compared its WAL with the repository since its promotion, so a restore might end early.",
+    )
+
+
+def require_sole_writer(repository: Repository) -> None:
+    """The repository is read first, so that it can't have a file that this leader still writes."""
+    newest = repository.newest_wal()
+    own = open_file()
+    if newest[:8] > own[:8]:
+        raise Failure(
+            f"{repository.archive} has timeline {newest[:8]}, but this leader is on {own[:8]}, so a restore would "
+            "follow another server. See 'The repository has a stray timeline' in TROUBLESHOOTING.md."
+        )
+    if newest >= own:
+        raise Failure(
+            f"Two leaders used one timeline, and the other one's WAL reaches {newest}. "
+            "Once this leader has passed that file, the next backup repairs the archive."
+        )

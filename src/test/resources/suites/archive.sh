@@ -1,0 +1,170 @@
+# Failovers that can break the archive, for three hosts in strict mode. Each zip's suite adds these functions:
+#   ctl HOST WORDS     runs patronictl
+#   practise HOST      restores a copy by the guide, and leaves it running
+#   discard HOST       deletes that copy
+#   reports PATTERN    expects the zip's own sign of a gap
+#   repair_archive     takes the backup that the guide asks for
+#   is_quiet           expects no such sign
+data=/var/lib/postgresql/$(topology "t['postgresql']['version']")/patroni
+ROWS="SELECT count(*), md5(string_agg(mark::text, '' ORDER BY mark)) FROM commits"
+
+others() { printf 'pg%s\n' 1 2 3 | grep -vx "$1" | xargs; }
+find_leader() { for host in ${*:-pg1 pg2 pg3}; do ! leads "$host" 2>/dev/null || { echo "$host"; return; }; done; return 1; }
+whole() { says '^2$' superuser "$(find_leader)" "SELECT count(*) FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum', 'potential') AND state = 'streaming' AND current_setting('synchronous_standby_names') !~ '[*]'"; }
+# cast: waits for a whole cluster, and calls its leader $a and its replicas $b and $c.
+cast() { within 300 whole; a=$(find_leader); read -r b c <<<"$(others "$a")"; }
+timeline() { superuser "$1" 'SELECT left(pg_walfile_name(pg_current_wal_lsn()), 8)'; }
+queue() { superuser "$1" "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%${2:-}.ready'"; }
+repository_down() { if s3; then lab cut backup1; else on backup1 'systemctl stop pgbackrest'; fi; }
+repository_up() { if s3; then lab heal backup1; else on backup1 'systemctl start pgbackrest'; fi; }
+create_table() { within 60 sql 'CREATE TABLE commits (mark float DEFAULT random())'; }
+
+# commit HOST FILES [MODE]: fills that many WAL files with one commit each.
+commit() {
+	on "$1" "for _ in \$(seq $2); do echo 'INSERT INTO commits DEFAULT VALUES; SELECT pg_switch_wal();'; done |
+		PGOPTIONS='-c synchronous_commit=${3:-on}' timeout 240 runuser -u postgres -- psql -p 5432 -XAtq -v ON_ERROR_STOP=1 app"
+}
+archive_all() { commit "$1" 1 "${2:-on}"; within 180 says '^0$' queue "$1"; }
+promote() { ctl "$1" "$2 main --candidate $1 --force"; within 20 leads "$1"; }
+
+# restores_everything NAME LEADER REPLICA
+restores_everything() {
+	local wanted holder found
+	archive_all "$2"
+	wanted=$(superuser "$2" "$ROWS")
+	practise "$3"
+	holder=$(for host in pg1 pg2 pg3; do on $host "! test -S /run/postgresql/.s.PGSQL.5499 || echo $host"; done)
+	found=$(on "$holder" "runuser -u postgres -- psql -p 5499 -XAtq -d app -c \"$ROWS\"")
+	discard "$holder"
+	echo "= $1: restored ${found%|*} of ${wanted%|*} commits"
+	[ "$found" = "$wanted" ]
+}
+
+switch_over_without_repository() {
+	cast
+	repository_down
+	commit "$a" 2
+	within 90 promote "$b" switchover
+	commit "$b" 1
+	within 120 whole
+	within 90 promote "$c" switchover
+	within 120 whole
+	repository_up
+	restores_everything 'two switchovers while the repository is down' "$c" "$a"
+	is_quiet
+}
+
+lose_leader_for_good() {
+	cast
+	on "$a" 'systemctl disable patroni'
+	lab cut backup1
+	commit "$a" 3
+	[ "$(queue "$a")" -ge 3 ]
+	lab power-off "$a"
+	lab heal backup1
+	within 120 find_leader "$b" "$c"
+	leads "$b" || read -r b c <<<"$c $b"
+	lab power-on "$a"
+	within 60 on "$a" "rm -rf $data"
+	restores_everything 'leader lost with three unarchived files' "$b" "$c"
+	on "$a" 'systemctl enable --now patroni'
+	is_quiet
+}
+
+# Lets $b lead and archive for a moment, and loses its data. $c then starts while the repository is down.
+lose_short_lived_leader() {
+	cast
+	on "$c" 'systemctl stop patroni'
+	on "$a" 'systemctl stop patroni'
+	within 90 promote "$b" failover
+	commit "$b" 4 local
+	archive_all "$b" local
+	abandoned=$(timeline "$b")
+	on "$b" "systemctl stop patroni && rm -r $data"
+	repository_down
+	on "$c" 'rm -f /var/lib/pg-ha/backup/down; systemctl start patroni'
+	within 60 says '^t$' superuser "$c" 'SELECT pg_is_in_recovery()'
+}
+start_the_others() { for host in "$a" "$b"; do on "$host" 'systemctl start patroni'; done; within 300 whole; }
+
+promote_after_repository_returns() {
+	lose_short_lived_leader
+	# The promotion must fall into the 30 s after a failed lookup, however slow this machine is.
+	on "$c" 'test -e /var/lib/pg-ha/backup/down && touch -d "5 min" /var/lib/pg-ha/backup/down'
+	repository_up
+	within 90 promote "$c" failover
+	echo "= timelines: $abandoned was abandoned, and the next leader chose $(timeline "$c")"
+	[ "$(timeline "$c")" != "$abandoned" ]
+	start_the_others
+	restores_everything 'promotion just after the repository returned' "$c" "$a"
+	is_quiet
+}
+
+# reuse_timeline [switchover]: with that word, only the leader after the next one sees the repository again.
+reuse_timeline() {
+	lose_short_lived_leader
+	within 90 promote "$c" failover
+	[ "$(timeline "$c")" = "$abandoned" ]
+	start_the_others
+	commit "$c" 2
+	[ $# = 0 ] || within 90 promote "$a" switchover
+	cast
+	repository_up
+	archive_all "$a"
+	reports '[Tt]wo leaders used one timeline'
+	repair_archive
+	restores_everything 'reused timeline, reported and repaired by one backup' "$a" "$b"
+	is_quiet
+}
+
+overflow_behind_history_file() {
+	cast
+	repository_down
+	# The next leader only queues its history file first if the WAL ends with a whole file.
+	on "$a" "kill -STOP $(superuser "$a" "SELECT pid FROM pg_stat_activity WHERE backend_type IN ('background writer', 'autovacuum launcher', 'checkpointer')" | xargs)"
+	commit "$a" 1
+	within 30 says '^t$' superuser "$a" 'SELECT bool_and(flush_lsn = pg_current_wal_lsn()) FROM pg_stat_replication'
+	lab power-off "$a"
+	within 120 find_leader "$b" "$c"
+	lab power-on "$a"
+	cast
+	says '^0$' queue "$a" .partial
+	commit "$a" 40
+	within 120 says '^3[0-3]$' queue "$a"
+	echo "= 40 files behind a history file, with a limit of 32: $(queue "$a") wait"
+	repository_up
+	archive_all "$a"
+	reports 'WAL is missing|has a gap'
+	repair_archive
+	restores_everything 'full queue, reported and repaired by one backup' "$a" "$b"
+}
+
+# stray_timeline GUIDE: a plain restore archives its own timeline, as with the script zip's earlier README.
+stray_timeline() {
+	local stray copy=/var/lib/postgresql/plain
+	cast
+	stray=$(printf %08X $((0x$(timeline "$a") + 1)))
+	on "$c" "runuser -u postgres -- sh -ec 'pgbackrest --stanza=main restore --pg1-path=$copy --spool-path=$copy.spool
+		echo \"archive_command = '\\''pgbackrest --stanza=main --no-archive-async --pg1-path=$copy archive-push %p'\\''\" >>$copy/postgresql.auto.conf
+		/usr/lib/postgresql/*/bin/pg_ctl start -D $copy -l $copy.log -o \"-p 5544 -c listen_addresses= -c shared_buffers=64MB\"'"
+	within 120 on backup1 "ls /var/lib/pgbackrest/archive/main/*/$stray.history"
+	on "$c" "runuser -u postgres -- /usr/lib/postgresql/*/bin/pg_ctl stop -D $copy && rm -r $copy*"
+	refused "has timeline $stray" notices_stray
+	on backup1 "$(printed "$1" TIMELINE | sed "s/TIMELINE/$stray/")"
+	restores_everything 'stray timeline, reported and moved away' "$a" "$b"
+}
+
+# stale_leader GUIDE
+stale_leader() {
+	cast
+	on "$a" 'systemctl kill --kill-whom=main -s STOP patroni'
+	within 120 find_leader "$b" "$c"
+	superuser "$a" 'SET synchronous_commit = local; CREATE TABLE only_here ()'
+	on "$a" "$(printed "$1" 'kill -s KILL')"
+	sleep 5
+	not superuser "$a" 'SELECT 1'
+	on "$a" "$(printed "$1" '^systemctl start patroni')"
+	within 300 whole
+	refused 'does not exist' superuser "$a" 'TABLE only_here'
+	echo '= stale leader: stopped and rewound as printed'
+}

@@ -1,0 +1,1 @@
+switch_over_without_repository

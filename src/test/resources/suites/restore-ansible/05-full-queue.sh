@@ -1,0 +1,1 @@
+overflow_behind_history_file

@@ -1,0 +1,1 @@
+. "$suites/restore-script/06-point-in-time.sh"

@@ -1,0 +1,3 @@
+follow_readme
+copy_script
+create_table

@@ -1,0 +1,1 @@
+lose_leader_for_good

@@ -1,0 +1,1 @@
+promote_after_repository_returns

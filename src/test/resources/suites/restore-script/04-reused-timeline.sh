@@ -1,0 +1,1 @@
+reuse_timeline

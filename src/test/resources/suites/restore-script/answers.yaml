@@ -1,0 +1,13 @@
+# Breaks the script zip's archive with failovers, and follows its guides to restore and in emergencies.
+answers:
+  criticality: internal
+  rto: 30s
+  rpo: zero
+  replication: strict
+  hosts: three
+  backups: host
+inventory:
+  # The archive's queue then holds 32 files.
+  walDiskGb: 1
+  postgresqlSettings:
+    wal_keep_size: 256MB

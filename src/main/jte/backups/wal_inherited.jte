@@ -46,7 +46,9 @@ list_inherited() {
 repair() {
 	while [ -s "$todo" ] && serving; do
 		read -r old checksum <"$todo"
-		if [ -e "$wal/$old" ] && [ ! -e "$wal/archive_status/$old.ready" ] && [ "$(sha1sum <"$wal/$old")" != "$checksum  -" ]; then
+		if [ ! -e "$wal/$old" ]; then
+			[ -n "$checksum" ] || echo "A checkpoint removed $old before it was sent, so the archive might have a gap." >&2
+		elif [ ! -e "$wal/archive_status/$old.ready" ] && [ "$(sha1sum <"$wal/$old")" != "$checksum  -" ]; then
 			send "$wal/$old"
 			case $? in
 			0) echo "Sent $old, which an earlier leader hadn't archived." >&2 ;;

@@ -15,7 +15,7 @@
 @else
 **This is the script zip.** Install its config files with `install.sh`, or with your own automation. `report.html` explains the design.${platform.pgdg() ? " The script was only tested with Debian's own packages, so try it on test hosts first." : ""}
 @endif
-${"\n"}PG HA Advisor ${dev.pghaadvisor.text.Release.NAME} generated these files. Once they are installed, [test a failure](#break-it-and-watch).
+${"\n"}PG HA Advisor ${dev.pghaadvisor.text.Release.NAME} generated these files. Once they are installed, [test a failure](#break-it-and-watch).${cluster.addOns().backedUp() ? " If you have lost data, see [RESTORE.md](RESTORE.md)." : ""}
 
 | host | address | runs |
 |---|---|---|

@@ -17,7 +17,8 @@ data=${cluster.dataDir()}
 bin=${cluster.platform().binDir()}
 wal_command=${Backups.WAL}
 work=${Backups.STATE}/restore
-copy=$(dirname $data)/copy
+home=$(dirname $data)
+copy=$home/restore.sh.tmp
 port=5499
 
 fail() { echo "restore.sh: $*" >&2; exit 1; }
@@ -53,7 +54,7 @@ require_stopped() {
 
 set_aside() {
 	[ -e $data ] || return 0
-	aside=$(dirname $data)/before-restore-$(date +%Y%m%d-%H%M%S)
+	aside=$home/before-restore-$(date +%Y%m%d-%H%M%S)
 	mv -T $data "$aside"
 	echo "This host's previous data is in $aside."
 }
@@ -66,13 +67,13 @@ lead() {
 	# A host might have rebooted meanwhile.
 	require_stopped
 	# Without data and without keys in etcd, Patroni would create an empty cluster. So the keys go last.
-	trap '' INT HUP
+	trap '' HUP INT TERM
 	set_aside
 	mv -T "$copy" $data
-	sync "$(dirname $data)"
+	sync "$home"
 	printf '%s\n' $cluster 'Yes I am aware' | ctl remove $cluster >/dev/null
 	systemctl start patroni
-	trap - INT HUP
+	trap - HUP INT TERM
 	for _ in $(seq 90); do
 		[ -z "$(answering /primary)" ] || return 0
 		sleep 2
@@ -109,6 +110,8 @@ cluster)
 rejoin)
 	require_stopped_here
 	[ -n "$(answering /primary)" ] || fail "the cluster has no leader, so nothing was changed. First restore one host"
+	discard
+	[ ! -e $data/base ] || require_space "$(du -sB1 $data/base | cut -f1)"
 	set_aside
 	systemctl start patroni
 	echo "This host is cloning the leader."

@@ -13,7 +13,7 @@ pgBackRest takes a backup every day at ${view.text(InventoryFields.BACKUP_TIME)}
 
 **Use `restore.sh`, not a plain `pgbackrest restore`.** A copy that starts with the cluster's settings writes to your real archive, and Patroni ignores its target time. The script needs space for a second copy of the database in `${home}`, and doesn't support tablespaces.
 
-Copy the script to the database hosts. Run all later commands there as root, in the folder that you copied to.
+Copy the script to the database hosts. Run all later commands there as root, in the folder that you copied to. Use `tmux` for a large database, because a lost connection cancels the restore.
 
 On your machine:
 
@@ -35,7 +35,7 @@ sh restore.sh practice latest
 
 **Check the time of the last restored commit,** which the script prints. If your applications are writing, it should be at most ${2 * Restore.ARCHIVE_TIMEOUT / 60} minutes before you began. To see an earlier state, enter a time with its zone for `latest`, such as `2030-01-31T14:05:00Z`. `Z` means UTC, so 14:05 in Berlin in winter is `14:05:00+01:00`.
 
-The copy keeps running on a local socket, so that you can read it. Delete it when you have finished:
+The copy keeps running on a local socket, so that you can read it. **If you only lost a few tables, dump them from this copy** instead of restoring the cluster. Delete it when you have finished:
 
 ```sh
 runuser -u postgres -- ${cluster.platform().binDir()}/psql -p 5499 ${cluster.database()}
@@ -51,7 +51,7 @@ Stop your applications, and then Patroni.
 
 On the server:
 @else
-Stop your applications, and note the leader in `${list}`. Then stop Patroni. If you can't reach a host, turn it off until the restore is over.
+Stop your applications, and note the leader in `${list}`. Then stop Patroni. If you can't reach a host, turn it off until the restore is over. Its next boot discards its later commits, so first copy its disk if you might need them.
 
 On each replica, and then on the leader:
 @endif
@@ -59,7 +59,7 @@ ${"\n"}```sh
 systemctl stop patroni
 ```
 
-Enter a time just before the mistake, or `latest`. The script prints the time of the last restored commit, and starts this host with the restored data. If it fails before it moves the previous data, you can go back with `systemctl start patroni`${cluster.single() ? "" : ", first on the former leader"}.
+Enter a time just before the mistake, or `latest` for the end of the archive. The script prints the time of the last restored commit, and starts this host with the restored data. If it fails before it moves the previous data, you can go back with `systemctl start patroni`${cluster.single() ? "" : ", first on the former leader"}.
 
 On ${cluster.single() ? "the server" : "the former leader"}:
 
@@ -75,7 +75,7 @@ sh restore.sh rejoin
 ```
 
 @endif
-Check the data, and then take a new backup. If the time was wrong, repeat these steps with an earlier or a later one.
+Check the data. If the time was wrong, repeat these steps with an earlier or a later one. Otherwise, start your applications, and take a new backup.
 
 On ${where}:
 
@@ -90,9 +90,10 @@ Each restore keeps the previous data in `${home}/before-restore-*`. Delete those
 You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was behind.
 
 1. Stop your applications, or they will write to an empty database.
-2. Give the new hosts the same addresses. Copy their folders and run `sh install.sh` on them, as in the README. Use this folder, because the backups need its `secrets/`.
-3. [Restore the cluster](#restore-the-cluster) to `latest`. Any database host can act as the former leader.
-4. Run `sh install.sh finish` on the new hosts.
+2. Check that this folder has its original `secrets/`, because only their passphrase opens the backups.
+3. Give the new hosts the same addresses. Run `sh prepare.sh`, copy their folders, and run `sh install.sh` on them, as in the README.
+4. Copy `restore.sh` to them, and [restore the cluster](#restore-the-cluster) to `latest`.${cluster.single() ? "" : " Any database host can act as the former leader."}
+5. ${cluster.single() ? "Run" : "Once the replicas stream, run"} `sh install.sh finish` on the new hosts.
 
 ## Gaps
 
@@ -116,6 +117,6 @@ In each case, fix the repository, and run `systemctl start pg-ha-backup.service`
 
 ## The repository has a stray timeline
 
-If `restore.sh` reports this on a host that has been down, use a current member instead. Without one, move `${cluster.dataDir()}` aside while Patroni is stopped, and repeat the command.
+If `restore.sh` reports this on a host that has been down, use a current member instead. Without one, move `${cluster.dataDir()}` aside while Patroni is stopped, and repeat the command. Without the cluster's data, the script can't notice a stray timeline, so check the last commit's time.
 
 @template.backups.stray_timeline(cluster = cluster)

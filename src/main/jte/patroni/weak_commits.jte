@@ -4,11 +4,12 @@ A commit only waits for a replica while `synchronous_commit` is on. A failover c
 | commits of | find them in psql | make them wait |
 |---|---|---|
 | a subscription, where the setting is **off by default** | `\dRs+` in each database | `ALTER SUBSCRIPTION NAME SET (synchronous_commit = on)` |
-| a database or role with `off` or `local` | `\drds` | `ALTER DATABASE NAME RESET synchronous_commit`, or the same with `ALTER ROLE`. Then reconnect. |
-| a session that sets it itself | You can't. | Remove the `SET` from the application. |
+| a database or role with `off` or `local` | `\drds` | `ALTER DATABASE NAME RESET synchronous_commit`, or the same with `ALTER ROLE NAME` or `ALTER ROLE NAME IN DATABASE NAME`. Then reconnect. |
+| a whole server | `SHOW synchronous_commit` on each member | Remove it from Patroni's settings, or with `ALTER SYSTEM RESET synchronous_commit`. Then reload. |
+| a session that sets it itself | You can't. | Remove it from the application's SQL and connection options. |
 
 @if(!cluster.platform().installed())
 Nothing on the hosts checks these settings.${cluster.plan().maximumLagOnFailover() > dev.pghaadvisor.plan.FailoverLimits.LAG ? " If you keep one, set `maximum_lag_on_failover` to " + dev.pghaadvisor.plan.FailoverLimits.LAG + " to limit the loss. That can prevent a failover during a bulk write." : ""}
 @else
-`status.yml` shows the first two kinds.${cluster.installs("pg-ha-strict.service") ? " For a database or role, `pg-ha-strict` also lowers the lag limit to 10 MiB, which can prevent a failover during a bulk write." : ""}
+`status.yml` shows the first three kinds.${cluster.installs("pg-ha-strict.service") ? " For a database or role, `pg-ha-strict` also lowers the lag limit to 10 MiB, which can prevent a failover during a bulk write." : ""}
 @endif

@@ -123,7 +123,10 @@ overflow_behind_history_file() {
 	# The next leader only queues its history file first if the WAL ends with a whole file.
 	on "$a" "kill -STOP $(superuser "$a" "SELECT pid FROM pg_stat_activity WHERE backend_type IN ('background writer', 'autovacuum launcher', 'checkpointer')" | xargs)"
 	commit "$a" 1
-	within 30 says '^t$' superuser "$a" 'SELECT bool_and(flush_lsn = pg_current_wal_lsn()) FROM pg_stat_replication'
+	for host in "$b" "$c"; do on "$host" "rm -f $data/pg_wal/archive_status/*.ready"; done
+	# An empty file has a header of 40 bytes.
+	within 30 says '^t$' superuser "$a" 'SELECT pg_switch_wal(), pg_sleep(1);
+		SELECT bool_and(pg_current_wal_insert_lsn() - flush_lsn = 40) FROM pg_stat_replication'
 	lab power-off "$a"
 	within 120 find_leader "$b" "$c"
 	lab power-on "$a"
@@ -144,7 +147,7 @@ stray_timeline() {
 	local stray copy=/var/lib/postgresql/plain
 	cast
 	stray=$(printf %08X $((0x$(timeline "$a") + 1)))
-	on "$c" "runuser -u postgres -- sh -ec 'pgbackrest --stanza=main restore --pg1-path=$copy --spool-path=$copy.spool
+	on "$c" "runuser -u postgres -- sh -ec 'pgbackrest --stanza=main restore --pg1-path=$copy
 		echo \"archive_command = '\\''pgbackrest --stanza=main --no-archive-async --pg1-path=$copy archive-push %p'\\''\" >>$copy/postgresql.auto.conf
 		/usr/lib/postgresql/*/bin/pg_ctl start -D $copy -l $copy.log -o \"-p 5544 -c listen_addresses= -c shared_buffers=64MB\"'"
 	within 120 on backup1 "ls /var/lib/pgbackrest/archive/main/*/$stray.history"

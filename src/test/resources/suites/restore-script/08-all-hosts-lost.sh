@@ -13,6 +13,7 @@ at_once install pg1 pg2 pg3
 copy_script
 stop_members
 restore_cluster latest
+back_up
 for host in pg1 pg2 pg3; do on $host 'cd ~ops && sh install.sh finish'; done
 within 60 sql 'SELECT 1'
 [ "$(sql "$ROWS")" = "$wanted" ]

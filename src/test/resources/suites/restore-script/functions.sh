@@ -25,6 +25,5 @@ restore_cluster() {
 	says 'last restored commit is from' follow "$a" 'restore.sh cluster' "$1"
 	for host in "$b" "$c"; do follow "$host" 'restore.sh rejoin'; done
 	within 300 whole
-	back_up
 }
 everywhere() { for host in pg1 pg2 pg3; do within 30 says "^$1\$" superuser $host "$2"; done; }

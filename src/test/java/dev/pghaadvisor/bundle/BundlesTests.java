@@ -46,7 +46,7 @@ class BundlesTests {
 	@ParameterizedTest
 	@EnumSource
 	void requestsBetweenHostsBypassProxies(Persona persona) {
-		Components.bundle(persona.plan(), Map.of()).files().forEach((path, file) -> {
+		persona.bundle().files().forEach((path, file) -> {
 			assertThat(file.text().lines().filter((line) -> line.contains("curl -"))).as(path)
 				.allMatch((line) -> line.contains("curl --noproxy '*' "));
 			assertThat(file.text().split("use_proxy: false", -1)).as(path)

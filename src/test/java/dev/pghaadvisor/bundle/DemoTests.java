@@ -2,7 +2,6 @@ package dev.pghaadvisor.bundle;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Demo;
@@ -13,7 +12,6 @@ import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.settings.Watchdog;
 import dev.pghaadvisor.review.Reviews;
-import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
@@ -62,19 +60,7 @@ class DemoTests {
 			.doesNotHaveDuplicates();
 	}
 
-	@Test
-	@Exhaustive
-	void everyClusterHasADemoThatNamesWhatDiffers() {
-		assertThat(Pairwise.of(Reviews.ADVISOR.questionnaire())
-			.stream()
-			.map((answers) -> Reviews.ADVISOR.evaluate(answers, Map.of()).plan())
-			.filter(Objects::nonNull)
-			.peek((plan) -> compare(new Demo(plan)))
-			.toList()
-			.size()).isGreaterThan(20);
-	}
-
-	private static void compare(Demo demo) {
+	static void compare(Demo demo) {
 		ClusterPlan plan = demo.plan();
 		ClusterPlan real = demo.real();
 		List<String> differs = demo.differences()

@@ -28,7 +28,7 @@ class DrillTests {
 	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CLUB")
 	void theForecastExcludesTheLoadBalancer(Persona persona) {
 		ClusterPlan plan = persona.plan();
-		Map<?, ?> forecasts = (Map<?, ?>) values(plan).get("forecasts");
+		Map<?, ?> forecasts = (Map<?, ?>) values(persona.bundle()).get("forecasts");
 		assertThat(forecasts).hasSize(2);
 		assertThat(forecasts.get("switchover")).isEqualTo(numbers(plan, Scenario.SWITCHOVER));
 		assertThat(forecasts.get("poweroff")).isEqualTo(numbers(plan, Scenario.LEADER_POWEROFF));
@@ -64,7 +64,7 @@ class DrillTests {
 	@EnumSource
 	void writersBypassOnlyAnExternalLoadBalancer(Persona persona) {
 		ClusterPlan plan = persona.plan();
-		assertThat(String.valueOf(values(plan)).contains("both exclude the load balancer"))
+		assertThat(String.valueOf(values(persona.bundle())).contains("both exclude the load balancer"))
 			.isEqualTo(plan.balancer() != null);
 	}
 
@@ -92,7 +92,11 @@ class DrillTests {
 	}
 
 	private static Map<?, ?> values(ClusterPlan plan) {
-		Map<?, ?> topology = new Yaml().load(Components.bundle(plan, Map.of()).file("topology.json").text());
+		return values(Components.bundle(plan, Map.of()));
+	}
+
+	private static Map<?, ?> values(Bundle bundle) {
+		Map<?, ?> topology = new Yaml().load(bundle.file("topology.json").text());
 		return (Map<?, ?>) topology.get("drill");
 	}
 

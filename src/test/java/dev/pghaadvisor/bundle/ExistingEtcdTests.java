@@ -13,8 +13,10 @@ import com.sun.net.httpserver.HttpServer;
 import dev.pghaadvisor.review.Reviews;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.support.Command;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,8 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Patroni's version must fit an existing etcd that has a password. */
 class ExistingEtcdTests {
 
-	private static final Sample PLAIN = new Sample("plain", Persona.BRANCH_OFFICE, Map.of("etcd", "existing"),
-			Map.of("etcdEndpoints", List.of("http://etcd1.example.org:2379")));
+	private static final Sample PLAIN = Persona.BRANCH_OFFICE.sample()
+		.with(Map.of("etcd", "existing"), Map.of("etcdEndpoints", List.of("http://etcd1.example.org:2379")));
 
 	/** The third column has the requests that etcd refuses without a login. */
 	@ParameterizedTest
@@ -36,6 +38,8 @@ class ExistingEtcdTests {
 			"4.0.7-3, 3.6.9, nothing, ''", "4.0.8-1, 3.6.9, range list, ''", "4.0.10-1, 3.6.9, range list, ''",
 			"4.1.1-1, 3.6.9, range list, ''" })
 	@Requires({ Requirement.HOST_SHELL, Requirement.PYTHON })
+	@Exhaustive
+	@TimeLimited
 	void thePreflightCheckJudgesThePair(String patroni, String version, String refused, String expected,
 			@TempDir Path folder) throws IOException {
 		HttpServer etcd = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -79,7 +83,7 @@ class ExistingEtcdTests {
 	}
 
 	private static List<String> warnings(String packages) {
-		return Reviews.ADVISOR.consult(Map.of("etcd", "existing", "packages", packages), PLAIN.inventory())
+		return Reviews.ADVISOR.consult(Map.of("etcd", "existing", "packages", packages), PLAIN.request().inventory())
 			.warnings()
 			.stream()
 			.map(Finding::rule)

@@ -1,9 +1,7 @@
 package dev.pghaadvisor.bundle;
 
 import java.util.List;
-import java.util.Map;
 
-import dev.pghaadvisor.component.Components;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,8 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for {@link Fingerprint}. */
 class FingerprintTests {
 
-	private static final List<BundleFile> FILES = List
-		.copyOf(Components.bundle(Persona.MARKETPLACE.plan(), Map.of()).files().values());
+	private static final List<BundleFile> FILES = List.copyOf(Persona.MARKETPLACE.bundle().files().values());
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """

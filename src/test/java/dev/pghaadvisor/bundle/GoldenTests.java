@@ -35,16 +35,19 @@ class GoldenTests {
 
 	private static final Path GOLDENS = Path.of("src", "test", "resources", "goldens");
 
-	private static final List<Sample> IN_FULL = List.of(Sample.of(Persona.MONITORING), Sample.of(Persona.SHOP));
+	private static final List<Sample> IN_FULL = List.of(Persona.MONITORING.sample(), Persona.SHOP.sample());
 
 	private static final Pattern FURTHER_HOST = Pattern.compile("[^/]+/hosts/[a-z]+[2-9]/.*");
 
 	/** The config validators check the other personas. */
 	static List<Sample> samples() {
-		return Stream
-			.concat(Stream
-				.of(Persona.MONITORING, Persona.SHOP, Persona.CLUB, Persona.ARCHIVE, Persona.LEDGER, Persona.STARTUP)
-				.map(Sample::of), Stream.of(Sample.IMPORT, Sample.STANDBY, Sample.EXISTING_ETCD, Sample.RHEL))
+		return Stream.concat(
+				Stream
+					.of(Persona.MONITORING, Persona.SHOP, Persona.CLUB, Persona.ARCHIVE, Persona.LEDGER,
+							Persona.STARTUP)
+					.map(Persona::sample),
+				Stream.of(Sample.DEFAULT, Sample.DEFAULT_SCRIPT, Sample.IMPORT, Sample.STANDBY, Sample.EXISTING_ETCD,
+						Sample.RHEL))
 			.toList();
 	}
 
@@ -87,10 +90,10 @@ class GoldenTests {
 
 	@Test
 	void reportsAChangedByteWithTheAffectedFiles() throws IOException {
-		Map<String, String> files = files(Sample.of(Persona.MONITORING));
+		Map<String, String> files = files(Persona.MONITORING.sample());
 		files.replaceAll((path, text) -> path.endsWith("/etc/keepalived/keepalived.conf")
 				? text.replace("vrrp_instance", "vrrp_instancE") : text);
-		assertThat(changes(reviewed(Sample.of(Persona.MONITORING)), files)).contains(
+		assertThat(changes(reviewed(Persona.MONITORING.sample()), files)).contains(
 				"debian-13-simple-3/hosts/pg1/etc/keepalived/keepalived.conf\n"
 						+ "debian-13-simple-3/hosts/pg2/etc/keepalived/keepalived.conf\n"
 						+ "debian-13-simple-3/hosts/pg3/etc/keepalived/keepalived.conf\n",
@@ -171,7 +174,7 @@ class GoldenTests {
 	}
 
 	private static boolean sameDesign(Sample one, Sample other) {
-		return one.bundle().name().equals(other.bundle().name());
+		return one.plan().shape().design() == other.plan().shape().design();
 	}
 
 	private static Map<String, String> reviewed(Sample sample) throws IOException {

@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.component.Components;
 import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
@@ -27,10 +26,18 @@ class ManualTests {
 
 	private static final String PLAYBOOK_ROW = "(?m)^\\| (`[^|]+[.]yml`) \\|.*\n";
 
+	/** These have playbooks or sections that no persona has. */
+	private static final List<Sample> VARIANTS = List.of(Sample.DEFAULT, Sample.IMPORT,
+			Persona.WIKI.sample().with(Map.of("existing-data", "same"), Map.of("keptHost", "pg1")),
+			variant(Persona.MONITORING, Map.of("sites", "two", "rpo", "seconds")),
+			variant(Persona.WIKI, Map.of("sites", "distant", "existing-data", "other")),
+			variant(Persona.MONITORING, Map.of("encryption", "plain", "watchdog", "softdog", "etcd", "existing")),
+			variant(Persona.CLUB, Map.of("sites", "distant", "hosts", "two")));
+
 	@ParameterizedTest
 	@EnumSource
 	void theReadmeIsOnePagePlusThePlaybooksWithADurationForEachCommand(Persona persona) {
-		String readme = Components.bundle(persona.plan(), Map.of()).file("README.md").text();
+		String readme = persona.bundle().file("README.md").text();
 		assertThat(readme.replaceAll("(?s)## Playbooks.*(?=## Next)", "").lines()).hasSizeLessThanOrEqualTo(76);
 		assertThat(find("(.*)\n\n    \\S", readme)).hasSizeGreaterThan(persona.plan().shape().single() ? 3 : 4)
 			.allSatisfy((command) -> assertThat(command.group(1)).containsPattern("(second|minute)s?\\)"));
@@ -70,7 +77,9 @@ class ManualTests {
 
 	static Stream<Named<Bundle>> scriptZips() {
 		return Stream
-			.of(bundle(Persona.WIKI, Map.of("platform", "rhel-9", "pooler", "transaction", "backups", "host")));
+			.of(Sample.DEFAULT_SCRIPT,
+					variant(Persona.WIKI, Map.of("platform", "rhel-9", "pooler", "transaction", "backups", "host")))
+			.map(ManualTests::named);
 	}
 
 	@ParameterizedTest
@@ -133,21 +142,16 @@ class ManualTests {
 				.containsAnyOf("# " + section.group(1), "**" + section.group(1)));
 	}
 
-	/** Every persona's bundle, and the variants that have other playbooks or sections. */
 	static Stream<Named<Bundle>> bundles() {
-		return Stream.concat(Stream.of(Persona.values()).map((persona) -> bundle(persona, Map.of())),
-				Stream.of(bundle(Persona.WIKI, Map.of("existing-data", "other")), Named.of("a kept server",
-						Components.bundle(Persona.WIKI.plan(Map.of("existing-data", "same"), Map.of("keptHost", "pg1")),
-								Map.of())),
-						bundle(Persona.MONITORING, Map.of("sites", "two", "rpo", "seconds")),
-						bundle(Persona.WIKI, Map.of("sites", "distant", "existing-data", "other")),
-						bundle(Persona.MONITORING,
-								Map.of("encryption", "plain", "watchdog", "softdog", "etcd", "existing")),
-						bundle(Persona.CLUB, Map.of("sites", "distant", "hosts", "two"))));
+		return Stream.concat(Persona.samples().stream(), VARIANTS.stream()).map(ManualTests::named);
 	}
 
-	private static Named<Bundle> bundle(Persona persona, Map<String, String> changes) {
-		return Named.of(persona + " " + changes, Components.bundle(persona.plan(changes, Map.of()), Map.of()));
+	private static Sample variant(Persona persona, Map<String, String> changes) {
+		return persona.sample().with(changes, Map.of());
+	}
+
+	private static Named<Bundle> named(Sample sample) {
+		return Named.of(sample.name(), sample.bundle());
 	}
 
 	private static List<BundleFile> pages(Bundle bundle) {

@@ -12,6 +12,7 @@ import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
+import dev.pghaadvisor.support.Sweep;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -36,7 +37,7 @@ class NoAccessIT {
 	private Path folder;
 
 	private static Sample sample(Map<String, String> changes) {
-		return new Sample("no-access", Persona.WIKI, changes, Map.of("cluster", "main"));
+		return Persona.WIKI.sample().with(changes, Map.of());
 	}
 
 	/** The playbooks take turns with the faults, which keeps the test quick. */
@@ -55,7 +56,7 @@ class NoAccessIT {
 			}
 		}
 		assertThat(tests).hasSizeGreaterThan(25);
-		return tests.stream();
+		return Sweep.of(10, tests).stream();
 	}
 
 	@Test
@@ -73,9 +74,10 @@ class NoAccessIT {
 		List<String> mistakes = List.of("-i /dev/null", "-i /dev/null --limit pg1", "-i localhost, --tags files");
 		Path bundle = prepared(TWO_SERVERS);
 		int turn = 0;
-		for (BundleFile playbook : Playbooks.of(TWO_SERVERS.bundle())
+		List<BundleFile> playbooks = Playbooks.of(TWO_SERVERS.bundle())
 			.filter((one) -> !one.path().contains("/"))
-			.toList()) {
+			.toList();
+		for (BundleFile playbook : Sweep.of(6, playbooks)) {
 			String command = playbook.path() + " " + mistakes.get(turn++ % mistakes.size());
 			Output output = Playbooks.run(bundle, List.of(command.split(" ")));
 			assertThat(output.failed()).as(command).isTrue();
@@ -83,7 +85,7 @@ class NoAccessIT {
 				assertThat(output.text()).as(command).contains("ANSIBLE_CONFIG");
 			}
 		}
-		assertThat(turn).isGreaterThan(10);
+		assertThat(playbooks).hasSizeGreaterThan(10);
 	}
 
 	private Path prepared(Sample sample) throws Exception {

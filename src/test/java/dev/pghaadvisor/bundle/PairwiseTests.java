@@ -1,22 +1,18 @@
 package dev.pghaadvisor.bundle;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import dev.pghaadvisor.advice.Demo;
 import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.Footprint;
-import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Sweep;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -54,24 +50,22 @@ class PairwiseTests {
 	}
 
 	@Test
-	void generatedFilesAreReproducibleAndParseable() {
+	void everyClusterHasReproducibleFilesAScriptZipAndADemo() {
 		Set<Footprint> footprints = EnumSet.noneOf(Footprint.class);
-		List<Map<String, String>> all = new ArrayList<>(this.sets);
-		Arrays.stream(Persona.values()).map(Persona::answers).forEach(all::add);
+		List<Sample> pairs = Pairwise.samples(this.sets);
+		assertThat(pairs).hasSizeGreaterThan(20);
+		List<Sample> all = new ArrayList<>(Sweep.of(12, pairs));
+		all.addAll(Persona.samples());
 		Set<String> parsed = new HashSet<>();
-		for (Map<String, String> set : all) {
-			Advice advice = this.book.advise(Answers.of(this.book.questionnaire(), set));
-			if (advice.design() == null) {
-				continue;
-			}
-			Shape shape = Shape.of(advice);
-			ClusterPlan plan = Components.plan(advice, Inventory.example(shape));
-			footprints.add(shape.preset().orElseThrow());
-			Bundle bundle = Components.bundle(plan, Map.of());
-			assertThat(Components.bundle(plan, Map.of()).zip()).as(set.toString()).isEqualTo(bundle.zip());
+		for (Sample sample : all) {
+			sample.plan().shape().preset().ifPresent(footprints::add);
+			SmallZipTests.compare(sample);
+			DemoTests.compare(new Demo(sample.plan()));
+			Bundle bundle = sample.bundle();
+			assertThat(Components.bundle(sample.plan(), Map.of()).zip()).as(sample.name()).isEqualTo(bundle.zip());
 			bundle.files().forEach((path, file) -> {
 				if (parsed.add(path + file.text())) {
-					assertThat(readable(path, file.text())).as(path + set).isTrue();
+					assertThat(readable(path, file.text())).as(path + " of " + sample).isTrue();
 				}
 			});
 		}

@@ -1,15 +1,14 @@
 package dev.pghaadvisor.bundle;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
-import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.rules.Advice;
-import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.request.ClusterRequest;
 
 /**
  * A sample user's answers and the resulting recommendation, based on the shipped rules
@@ -59,10 +58,12 @@ public enum Persona {
 	BANK("debian-13-simple-3-three-sites", Map.of("criticality", "internal", "sites", "three")),
 
 	/** A hospital with two data centres and a third site that only votes. */
-	HOSPITAL("debian-13-full-4w-three-sites", Map.of("criticality", "mission-critical", "sites", "two-and-witness")),
+	HOSPITAL("debian-13-full-4w-three-sites", Map.of("criticality", "mission-critical", "sites", "two-and-witness"),
+			Map.of("size", "full-4w")),
 
 	/** An exchange that must survive the failure of any two of its five hosts. */
-	EXCHANGE("debian-13-simple-4w", Map.of("criticality", "internal", "host-failures", "two", "hosts", "five")),
+	EXCHANGE("debian-13-simple-4w", Map.of("criticality", "internal", "host-failures", "two", "hosts", "five"),
+			Map.of("size", "simple-4w")),
 
 	/** A ledger with strict synchronous mode, a reporting replica and extensions. */
 	LEDGER("debian-13-full-3-reporting",
@@ -101,17 +102,26 @@ public enum Persona {
 			Map.of("criticality", "internal", "platform", "debian-12", "network", "routed", "drivers", "multi-host",
 					"pooler", "session", "backups", "s3", "monitoring", "prometheus"));
 
-	/** The rules are loaded only once because loading is the slowest step. */
-	private static final RuleBook BOOK = RuleBook.bundled();
+	/** Filled on first use, because Sample's constants start from personas. */
+	private static final Map<Persona, Sample> SAMPLES = new ConcurrentHashMap<>();
 
 	private final String shape;
 
-	private final Map<String, String> answers;
+	private final ClusterRequest request;
 
 	Persona(String shape, Map<String, String> answers) {
+		this(shape, answers, Map.of());
+	}
+
+	Persona(String shape, Map<String, String> answers, Map<String, Object> inventory) {
+		Map<String, String> strict = new HashMap<>(answers);
+		strict.putAll(Map.of("rto", "30s", "rpo", "zero"));
 		this.shape = shape;
-		this.answers = new HashMap<>(answers);
-		this.answers.putAll(Map.of("rto", "30s", "rpo", "zero"));
+		this.request = new ClusterRequest(strict, inventory, null);
+	}
+
+	public static List<Sample> samples() {
+		return Stream.of(values()).map(Persona::sample).toList();
 	}
 
 	/** Returns the persona whose answers produce the given shape. */
@@ -144,11 +154,21 @@ public enum Persona {
 	}
 
 	public Map<String, String> answers() {
-		return Map.copyOf(this.answers);
+		return this.request.answers();
+	}
+
+	public Sample sample() {
+		// With computeIfAbsent, loading Sample would update the map recursively.
+		SAMPLES.putIfAbsent(this, new Sample(this.shape, this.request));
+		return SAMPLES.get(this);
+	}
+
+	public Bundle bundle() {
+		return sample().bundle();
 	}
 
 	public ClusterPlan plan() {
-		return plan(Map.of());
+		return inOwnShape(sample().plan());
 	}
 
 	/**
@@ -156,7 +176,10 @@ public enum Persona {
 	 * values.
 	 */
 	public ClusterPlan plan(Map<String, ?> inventory) {
-		ClusterPlan plan = plan(Map.of(), inventory);
+		return inOwnShape(plan(Map.of(), inventory));
+	}
+
+	private ClusterPlan inOwnShape(ClusterPlan plan) {
 		if (!plan.shape().id().equals(this.shape)) {
 			throw new IllegalStateException("These answers lead to " + plan.shape().id());
 		}
@@ -165,8 +188,7 @@ public enum Persona {
 
 	/** Returns the plan with some answers changed. */
 	public ClusterPlan plan(Map<String, String> changes, Map<String, ?> inventory) {
-		Advice advice = BOOK.advise(Answers.of(BOOK.questionnaire(), this.answers).with(changes));
-		return Components.plan(advice, Inventory.parse(Shape.of(advice), inventory));
+		return sample().with(changes, inventory).plan();
 	}
 
 }

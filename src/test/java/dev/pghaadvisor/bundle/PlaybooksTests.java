@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-import dev.pghaadvisor.component.Components;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -21,7 +20,7 @@ class PlaybooksTests {
 	@ParameterizedTest
 	@EnumSource
 	void noPlayUsesVariablesFromAFailedHost(Persona persona) {
-		Map<String, BundleFile> files = Components.bundle(persona.plan(), Map.of()).files();
+		Map<String, BundleFile> files = persona.bundle().files();
 		List<String> playbooks = files.keySet()
 			.stream()
 			.filter((path) -> path.matches("(plays/)?[a-z-]+\\.yml"))
@@ -40,7 +39,7 @@ class PlaybooksTests {
 	 */
 	@Test
 	void detectsADeadHostWithinSeconds() {
-		assertThat(Components.bundle(Persona.SHOP.plan(), Map.of()).file("ansible.cfg").text())
+		assertThat(Persona.SHOP.bundle().file("ansible.cfg").text())
 			.containsPattern("\nssh_args = .*-o ConnectTimeout=5 -o ServerAliveInterval=3 -o ServerAliveCountMax=2\n");
 	}
 

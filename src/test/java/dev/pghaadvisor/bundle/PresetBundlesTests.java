@@ -4,13 +4,12 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 
-import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
-import dev.pghaadvisor.rules.Preset;
 import dev.pghaadvisor.rules.RuleBook;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -26,19 +25,18 @@ class PresetBundlesTests {
 	@Test
 	void presetsAllProduceFilesAndCoverBothDesigns() {
 		Set<Design> designs = EnumSet.noneOf(Design.class);
-		for (Preset preset : this.book.presets()) {
-			Advice advice = this.book.advise(Answers.of(this.book.questionnaire(), preset.answers()));
-			Shape shape = Shape.of(advice);
-			Bundle bundle = Components.bundle(Components.plan(advice, Inventory.example(shape)), Map.of());
-			assertThat(bundle.file("answers.yaml").text()).as(preset.id()).contains(advice.rulesVersion());
+		for (Sample preset : Sample.PRESETS) {
+			Advice advice = preset.plan().advice();
+			Bundle bundle = preset.bundle();
+			assertThat(bundle.file("answers.yaml").text()).as(preset.name()).contains(advice.rulesVersion());
 			String patroni = bundle.file("hosts/pg1/etc/patroni/config.yml").text();
-			assertThat(patroni).as(preset.id()).contains("    ttl: " + advice.settings().asMap().get("ttl") + "\n");
+			assertThat(patroni).as(preset.name()).contains("    ttl: " + advice.settings().asMap().get("ttl") + "\n");
 			assertThat(this.<Object>yaml(patroni)).isNotNull();
 			assertThat(bundle.files().values()).filteredOn((file) -> file.text().contains("\r"))
 				.extracting(BundleFile::path)
 				.as("files with a carriage return")
 				.isEmpty();
-			designs.add(shape.design());
+			designs.add(preset.plan().shape().design());
 		}
 		assertThat(designs).containsExactly(Design.values());
 	}
@@ -46,9 +44,10 @@ class PresetBundlesTests {
 	@Test
 	void answersSurviveARoundTrip() {
 		Map<String, String> given = Map.of("availability", "99.99", "rto", "30s", "team", "not-sure");
+		Sample sample = Sample.of("round trip", given, RequestVersion.UNSTATED);
 		Advice advice = this.book.advise(Answers.of(this.book.questionnaire(), given));
-		Shape shape = Shape.of(advice);
-		Bundle bundle = Components.bundle(Components.plan(advice, Inventory.example(shape)), Map.of());
+		Shape shape = sample.plan().shape();
+		Bundle bundle = sample.bundle();
 		Map<String, Object> read = yaml(bundle.file("answers.yaml").text());
 		@SuppressWarnings("unchecked")
 		Map<String, String> answers = (Map<String, String>) read.get("answers");

@@ -41,8 +41,8 @@ class SecretsInGitIT {
 
 	@Test
 	void credentialsThatUsersSupply() throws IOException {
-		check(new Sample("supplied", Persona.BRANCH_OFFICE, Map.of("backups", "s3", "existing-data", "other"),
-				Sample.EXISTING_ETCD.inventory())
+		check(Persona.BRANCH_OFFICE.sample()
+			.with(Map.of("backups", "s3", "existing-data", "other"), Sample.EXISTING_ETCD.request().inventory())
 			.bundle(),
 				OWN_CA + """
 						mkdir -p secrets/etcd

@@ -2,12 +2,10 @@ package dev.pghaadvisor.bundle;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Role;
 import org.junit.jupiter.api.Test;
@@ -90,7 +88,7 @@ class SiteTests {
 
 	/** The plays that site.yml imports, in order. */
 	static String site(Persona persona) {
-		Bundle bundle = Components.bundle(persona.plan(), Map.of());
+		Bundle bundle = persona.bundle();
 		return Pattern.compile("import_playbook: (.*)")
 			.matcher(bundle.file("site.yml").text())
 			.results()

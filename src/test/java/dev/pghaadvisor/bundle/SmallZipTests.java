@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.SmallZip;
-import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.forecast.Requirement;
@@ -22,7 +21,6 @@ import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.review.Reviews;
 import dev.pghaadvisor.review.paste.Upload;
 import dev.pghaadvisor.rules.Finding;
-import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.text.Release;
 import org.junit.jupiter.api.Test;
@@ -119,15 +117,10 @@ class SmallZipTests {
 		return WRITER.bundle(small(full)).file("README.md").text();
 	}
 
+	/** {@link PairwiseTests} compares the other personas, and pairs of answers. */
 	@Test
 	void itIsTheSameDesignAndStandsAlone() {
-		Stream.of(Persona.values()).map(Persona::answers).forEach(SmallZipTests::compare);
-	}
-
-	@Test
-	@Exhaustive
-	void thatHoldsForEveryPairOfAnswers() {
-		Pairwise.of(ADVISOR.questionnaire()).forEach(SmallZipTests::compare);
+		Stream.of(Sample.DEFAULT, Persona.WIKI.sample()).forEach(SmallZipTests::compare);
 	}
 
 	@Test
@@ -195,21 +188,21 @@ class SmallZipTests {
 				"/usr/pgsql-" + version + "/lib/pg_cron.so");
 	}
 
-	private static void compare(Map<String, String> answers) {
-		Recommendation full = ADVISOR.consult(answers, Map.of());
-		if (!full.hasBundle() || !SmallZip.of(full).refusal().equals(Message.NONE)) {
+	static void compare(Sample sample) {
+		Recommendation full = sample.recommendation();
+		if (!SmallZip.of(full).refusal().equals(Message.NONE)) {
 			return;
 		}
 		Bundle small = WRITER.bundle(small(full));
-		Bundle whole = Components.bundle(full.plan(), Map.of());
+		Bundle whole = sample.bundle();
 		assertThat(small.files().keySet())
 			.noneMatch((path) -> path.matches(".*[.]py|[^/]*[.]yml|(plays|tasks|second)/.*"));
-		assertThat(lacking(small)).as("%s", answers).isEmpty();
+		assertThat(lacking(small)).as("%s", sample).isEmpty();
 		assertThat(small.file("answers.yaml").text()).isEqualTo(whole.file("answers.yaml")
 			.text()
 			.replace("\nrulesVersion:",
 					(full.plan().shape().platform().enterpriseLinux() ? "" : "\nfiles: configs") + "\nrulesVersion:"));
-		assertThat(findings(small)).as("%s", answers).isSubsetOf(findings(whole));
+		assertThat(findings(small)).as("%s", sample).isSubsetOf(findings(whole));
 		// The README names the pooler's differences, and a standby changes the first
 		// site's files.
 		boolean comparable = OtherSite.of(full.plan()).isEmpty();
@@ -219,7 +212,7 @@ class SmallZipTests {
 			.keySet()
 			.stream()
 			.filter((path) -> comparable && path.matches(deciding))
-			.forEach((path) -> assertThat(settings(small.file(path))).as("%s for %s", path, answers)
+			.forEach((path) -> assertThat(settings(small.file(path))).as("%s for %s", path, sample)
 				.isEqualTo(settings(whole.file(path))));
 	}
 

@@ -33,7 +33,7 @@ class SshAddressTests {
 		assertThat(files.get("answers.yaml")).contains("sshAddress: 2001:db8::1", "sshAddress: admin1.example.org");
 		// Patroni listens only on the cluster address.
 		assertThat(files.get("drill.yml")).doesNotContain("ansible_host");
-		Components.bundle(persona.plan(), Map.of()).files().forEach((path, file) -> {
+		persona.bundle().files().forEach((path, file) -> {
 			if (!List
 				.of("inventory.yml", "INSTALL.md", "OPERATIONS.md", "answers.yaml", "generated-from.yaml", "SHA256SUMS")
 				.contains(path)) {

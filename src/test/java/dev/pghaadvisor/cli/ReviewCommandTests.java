@@ -7,13 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.Persona;
-import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -47,7 +45,7 @@ class ReviewCommandTests {
 	@Exhaustive
 	void aGoldenBundleHasOnlyFindingsThatItsReportStatesAndGetsItsOwnForecast(Persona persona) throws IOException {
 		ClusterPlan plan = persona.plan();
-		for (BundleFile file : Components.bundle(plan, Map.of()).files().values()) {
+		for (BundleFile file : persona.bundle().files().values()) {
 			Files.createDirectories(this.folder.resolve(file.path()).getParent());
 			Files.write(this.folder.resolve(file.path()), file.bytes());
 		}

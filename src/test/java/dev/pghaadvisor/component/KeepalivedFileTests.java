@@ -1,7 +1,5 @@
 package dev.pghaadvisor.component;
 
-import java.util.Map;
-
 import dev.pghaadvisor.bundle.Persona;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,9 +16,7 @@ class KeepalivedFileTests {
 	@CsvSource({ "debian-13-full-8, lb1, 100", "debian-13-full-8, lb2, 101", "debian-13-simple-3, pg1, 100",
 			"debian-12-full-8, lb1, ", "debian-12-simple-3, pg1, " })
 	void theVipDoesNotMoveBackAfterAPause(String shape, String host, Integer highestOther) {
-		String file = Components.bundle(Persona.of(shape).plan(), Map.of())
-			.file("hosts/" + host + "/etc/keepalived/keepalived.conf")
-			.text();
+		String file = Persona.of(shape).bundle().file("hosts/" + host + "/etc/keepalived/keepalived.conf").text();
 		assertThat(file).contains("\n    nopreempt\n");
 		if (highestOther == null) {
 			assertThat(file).doesNotContain("timer_expired_backup");

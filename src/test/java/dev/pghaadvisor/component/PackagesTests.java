@@ -54,8 +54,7 @@ class PackagesTests {
 		assertThat(Components.bundle(Persona.PILOT.plan(Map.of("work", "analytics"), Map.of()), Map.of())
 			.file("topology.json")
 			.text()).contains("postgresql-18-jit");
-		assertThat(Components.bundle(Persona.PILOT.plan(), Map.of()).file("topology.json").text())
-			.doesNotContain("-jit");
+		assertThat(Persona.PILOT.bundle().file("topology.json").text()).doesNotContain("-jit");
 	}
 
 	private static Bundle bundle(String packages) {

@@ -5,7 +5,7 @@ import java.util.Objects;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.bundle.Bundle;
-import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.bundle.Sample;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.questionnaire.RequestVersion;
@@ -35,7 +35,7 @@ class DetectedInterfaceTests {
 
 	@Test
 	void onlyKeepalivedsFallbackNamesAnInterface() {
-		Bundle bundle = Components.bundle(plan(request(RequestVersion.TWO, "")), Map.of());
+		Bundle bundle = Sample.DEFAULT.bundle();
 		assertThat(bundle.files().values()).filteredOn((file) -> file.text().matches("(?s).*(eth0|(dev|on) auto\\b).*"))
 			.isNotEmpty()
 			.allSatisfy((file) -> assertThat(file.path()).endsWith("/keepalived.conf"));

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.Persona;
-import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.review.Answer.Reply;
 import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
@@ -168,7 +167,7 @@ class BrokenLinkTests {
 	}
 
 	static Map<String, String> bundle(Persona persona) {
-		return Components.bundle(persona.plan(), Map.of())
+		return persona.bundle()
 			.files()
 			.values()
 			.stream()

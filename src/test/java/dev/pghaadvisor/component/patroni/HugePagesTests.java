@@ -61,7 +61,7 @@ class HugePagesTests {
 	@ParameterizedTest
 	@EnumSource
 	void labHostsReserveNoHugePages(Persona persona) {
-		assertNothing(Components.bundle(persona.plan(), Map.of()));
+		assertNothing(persona.bundle());
 	}
 
 	@Test

@@ -21,6 +21,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.support.Heavy;
 import dev.pghaadvisor.support.Output;
+import dev.pghaadvisor.support.Sweep;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -49,10 +50,14 @@ class BundleCheckIT {
 			"(README|INSTALL|CONNECT|OPERATIONS|TROUBLESHOOTING|UPGRADE)[.]md", "report[.]md", "report[.]html",
 			"[.]gitignore");
 
-	/** The full design on every platform. This design includes every component. */
+	/**
+	 * The full design on every platform, or on the first in a sample. This design
+	 * includes every component.
+	 */
 	private static final Set<Persona> FULL = Arrays.stream(Persona.values())
 		.filter((persona) -> Image.platforms().contains(persona.plan().shape().platform()))
 		.filter((persona) -> persona.first() == persona && persona.plan().shape().design() == Design.FULL)
+		.limit(Sweep.WHOLE ? Long.MAX_VALUE : 1)
 		.collect(Collectors.toCollection(() -> EnumSet.noneOf(Persona.class)));
 
 	private static final Map<Persona, UnpackedBundle> BUNDLES = new EnumMap<>(Persona.class);
@@ -216,8 +221,7 @@ class BundleCheckIT {
 	void preflightAcceptsItsOwnHostAndRejectsForeignFilesPasswordsAndClusters() {
 		Root host = bundle(Persona.MONITORING).host("pg1");
 		host.script("mkdir -p /root/preflight; cat >/root/preflight/preflight.sh <<'SCRIPT'\n"
-				+ Components.bundle(Persona.MONITORING.plan(), Map.of()).file("hosts/pg1/preflight.sh").text()
-				+ "SCRIPT")
+				+ Persona.MONITORING.bundle().file("hosts/pg1/preflight.sh").text() + "SCRIPT")
 			.run()
 			.orThrow();
 		// The test machine might be smaller than the settings assume.

@@ -3,10 +3,8 @@ package dev.pghaadvisor.lab.check;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 
 import dev.pghaadvisor.bundle.Persona;
-import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.lab.Lab;
 import dev.pghaadvisor.support.Command;
 import dev.pghaadvisor.support.Output;
@@ -29,7 +27,7 @@ class DashboardIT {
 			.within(300)
 			.run()
 			.orThrow();
-		String dashboard = Components.bundle(Persona.MARKETPLACE.plan(), Map.of()).file("dashboard.json").text();
+		String dashboard = Persona.MARKETPLACE.bundle().file("dashboard.json").text();
 
 		assertThat(compile(dashboard).orThrow()).isEmpty();
 		assertThat(compile(dashboard.replace("gridPos", "gridPosition")).text()).contains("gridPosition");

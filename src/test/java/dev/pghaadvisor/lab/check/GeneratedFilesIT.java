@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.Persona;
-import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.support.Command;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
@@ -67,7 +67,7 @@ class GeneratedFilesIT {
 			Files.createSymbolicLink(link, Requirement.PROGRAMS.unpacked().file(path));
 		}
 		for (Persona persona : personas()) {
-			for (BundleFile file : Components.bundle(persona.plan(), Map.of()).files().values()) {
+			for (BundleFile file : persona.bundle().files().values()) {
 				Path path = folder.resolve(persona.shape()).resolve(file.path());
 				Files.createDirectories(path.getParent());
 				Files.writeString(path, here(file.text(), folder.resolve(persona.shape())));
@@ -122,6 +122,7 @@ class GeneratedFilesIT {
 
 	@ParameterizedTest
 	@MethodSource("checks")
+	@Exhaustive
 	void everyProgramFailsOnABrokenFile(Check check) throws IOException {
 		Path path = paths(check).get(0);
 		String good = Files.readString(path);

@@ -16,29 +16,27 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
-import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.Pairwise;
 import dev.pghaadvisor.bundle.Persona;
-import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.bundle.Sample;
 import dev.pghaadvisor.lab.Lab;
 import dev.pghaadvisor.lab.Lanes;
 import dev.pghaadvisor.lab.machine.Enclosure;
 import dev.pghaadvisor.lab.machine.Image;
 import dev.pghaadvisor.lab.machine.Network;
 import dev.pghaadvisor.lab.machine.Root;
-import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.inventory.Inventory;
-import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.questionnaire.RequestVersion;
+import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Output;
+import dev.pghaadvisor.support.Sweep;
 import dev.pghaadvisor.support.Took;
 import dev.pghaadvisor.support.Work;
 import org.junit.jupiter.api.AfterAll;
@@ -56,7 +54,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Validates the generated files for every pair of answers and every persona, using the
- * platform's own programs. Identical hosts and files are checked only once.
+ * platform's own programs. Identical hosts and files are checked only once. A
+ * {@link Sweep}'s sample has every persona and a few pairs.
  */
 @Lab
 @Order(Lanes.LONGEST)
@@ -88,6 +87,8 @@ class PairwiseIT {
 
 	private final Set<String> read = new HashSet<>();
 
+	private final Set<String> linePairs = new HashSet<>();
+
 	private final Set<String> shapes = new TreeSet<>();
 
 	private final List<String> complaints = new ArrayList<>();
@@ -112,31 +113,19 @@ class PairwiseIT {
 	@Test
 	@Order(1)
 	void filesAreValidForEveryPairOfAnswers() throws IOException {
-		RuleBook book = RuleBook.bundled();
-
-		List<Map<String, String>> sets = new ArrayList<>(Pairwise.of(book.questionnaire()));
-		Arrays.stream(Persona.values()).map(Persona::answers).forEach(sets::add);
-		// This entry point needs several answers, so pairs don't guarantee it.
-		sets.add(Map.of("load-balancer", "existing"));
-		for (int index = 0; index < sets.size(); index++) {
-			Map<String, String> answers = onAnImage(sets.get(index), index);
-			Advice advice = book.advise(Answers.of(book.questionnaire(), answers));
-			if (advice.design() != null) {
-				Shape shape = Shape.of(advice);
-				ClusterPlan plan = Components.plan(advice, Inventory.example(shape));
-				this.shapes.add(shape.id());
-				Map<String, Root> mine = ROOTS.get(shape.platform());
-				assertThat(mine).isNotNull();
-				Work.HEAVY.during(() -> {
-					check(shape.platform(), Components.bundle(plan, Map.of()), mine, answers);
-					check(shape.platform(), Components
-						.bundle(Components.plan(advice, shape.with(BundleKind.CONFIGS), plan.inventory()), Map.of()),
-							mine, answers);
-					return mine;
-				});
-			}
+		for (Sample sample : samples()) {
+			Shape shape = sample.plan().shape();
+			this.shapes.add(shape.id());
+			Map<String, Root> mine = ROOTS.get(shape.platform());
+			assertThat(mine).isNotNull();
+			Work.HEAVY.during(() -> {
+				check(shape.platform(), sample, mine);
+				if (SmallZip.of(sample.recommendation()).offered()) {
+					check(shape.platform(), sample.asScriptZip(), mine);
+				}
+				return mine;
+			});
 		}
-
 		this.seconds.forEach((what, seconds) -> Took.part("every pair of answers: " + what, seconds));
 		assertThat(this.complaints).isEmpty();
 		assertThat(this.shapes)
@@ -146,6 +135,22 @@ class PairwiseIT {
 				.toList())
 			.anyMatch((shape) -> shape.contains("-external-lb"));
 		System.out.println("Pairwise: " + this.read.size() + " files and plays read, of shapes " + this.shapes);
+	}
+
+	static List<Sample> samples() {
+		List<Map<String, String>> sets = Pairwise.of(RuleBook.bundled().questionnaire());
+		List<Sample> samples = new ArrayList<>(Sweep.of(4, Pairwise
+			.samples(IntStream.range(0, sets.size()).mapToObj((index) -> onAnImage(sets.get(index), index)).toList())));
+		List<Sample> named = new ArrayList<>(List.of(Sample.DEFAULT));
+		named.addAll(Persona.samples());
+		// This entry point needs several answers, so pairs don't guarantee it.
+		named.add(Sample.of("external-lb", Map.of("load-balancer", "existing"), RequestVersion.UNSTATED));
+		for (Sample sample : named) {
+			ClusterRequest request = sample.request();
+			samples.add(Sample.of(sample.toString(), onAnImage(request.answers(), samples.size()), request.version())
+				.with(Map.of(), request.inventory()));
+		}
+		return samples;
 	}
 
 	/**
@@ -172,15 +177,13 @@ class PairwiseIT {
 	void ownLayoutsAreValid() throws IOException {
 		Map<String, Root> mine = ROOTS.get(Platform.DEBIAN_13);
 		Assumptions.assumeTrue(mine != null);
-		Advisor advisor = new Advisor(RuleBook.bundled(), Measurements.bundled());
+		Sample plain = Sample.of("own layout", Map.of(), RequestVersion.UNSTATED);
 		Map<String, Object> own = Map.of("postgresqlSettings",
 				Map.of("work_mem", "32MB", "log_line_prefix", "%m '$HOME' `id` {{ x }}"), "pgHba",
 				List.of("hostssl all +staff 10.0.0.0/8 ldap ldapserver=ldap ldapprefix=\"uid=\""), "logicalSlots",
 				List.of("feed app"), "size", "full-2db_haproxy", "formerDesign", "simple", "etcdEndpoints",
 				"192.0.2.51");
-		check(Platform.DEBIAN_13,
-				Components.bundle(advisor.consult(Map.of("pooler", "transaction"), own).plan(), Map.of()), mine,
-				Map.of("inventory", "own"));
+		check(Platform.DEBIAN_13, plain.with(Map.of("pooler", "transaction"), own), mine);
 		for (Root root : mine.values()) {
 			root.script("getent group nobody || groupadd nobody; mkdir -p /var/lib/haproxy").run().orThrow();
 		}
@@ -189,9 +192,7 @@ class PairwiseIT {
 				Map<String, String> answers = Map.of("platform", platform, "pooler",
 						size.equals("full-8") ? "transaction" : "session", "backups",
 						platform.equals("rhel-9") ? "host" : "s3");
-				check(Platform.DEBIAN_13,
-						Components.bundle(advisor.consult(answers, Map.of("size", size)).plan(), Map.of()), mine,
-						answers);
+				check(Platform.DEBIAN_13, plain.with(answers, Map.of("size", size)), mine);
 			}
 		}
 		assertThat(this.complaints).isEmpty();
@@ -208,8 +209,8 @@ class PairwiseIT {
 		return roots;
 	}
 
-	private void check(Platform platform, Bundle bundle, Map<String, Root> roots, Map<String, String> answers)
-			throws IOException {
+	private void check(Platform platform, Sample sample, Map<String, Root> roots) throws IOException {
+		Bundle bundle = sample.bundle();
 		Root person = roots.get("person");
 		assertThat(person).isNotNull();
 		person.script("rm -rf " + BUNDLE).run().orThrow();
@@ -232,18 +233,21 @@ class PairwiseIT {
 					if (check == Check.PLAYBOOK && !hasNewPlay(platform, bundle, file)) {
 						continue;
 					}
+					if (check == Check.SHELL && !Sweep.WHOLE && !hasNewLines(file)) {
+						continue;
+					}
 					if (host == person && check.takesSeveral()) {
 						together.computeIfAbsent(check, (first) -> new ArrayList<>()).add(path);
 					}
 					else {
-						note(timed(check.name(), () -> check.of(host, path)), check + " about " + file.path(), answers);
+						note(timed(check.name(), () -> check.of(host, path)), check + " about " + file.path(), sample);
 					}
 				}
 			}
 			if (host != null && file.path().endsWith("/patroni/config.yml")
 					&& this.read.add(platform + " settings " + file.text())) {
 				Files.writeString(host.file("/srv/postgresql.conf"), settings(file.text()));
-				note(timed("SETTINGS", () -> host.script(SETTINGS).run()), "PostgreSQL about " + file.path(), answers);
+				note(timed("SETTINGS", () -> host.script(SETTINGS).run()), "PostgreSQL about " + file.path(), sample);
 				if (this.broken.add(platform)) {
 					assertThat(noticed(host, file)).as("a broken file").isTrue();
 				}
@@ -251,7 +255,7 @@ class PairwiseIT {
 		}
 		together
 			.forEach((check, paths) -> note(timed(check.name(), () -> check.of(person, paths.toArray(String[]::new))),
-					check + " about " + paths, answers));
+					check + " about " + paths, sample));
 	}
 
 	/**
@@ -263,6 +267,17 @@ class PairwiseIT {
 		Set<?> groups = map(map(inventory, "all"), "children").keySet();
 		List<?> plays = new Yaml().load(playbook.text());
 		return this.read.addAll(plays.stream().map((play) -> platform + " " + groups + " " + play).toList());
+	}
+
+	/**
+	 * ShellCheck is slow, and most scripts only differ in numbers or combine the same
+	 * blocks. This looks for a new pair of adjacent lines.
+	 */
+	private boolean hasNewLines(BundleFile script) {
+		List<String> lines = COMMENT.matcher(script.text()).replaceAll("").replaceAll("\\d+", "0").lines().toList();
+		return this.linePairs.addAll(IntStream.range(1, lines.size())
+			.mapToObj((end) -> lines.get(end - 1) + "\n" + lines.get(end))
+			.toList());
 	}
 
 	/** Extracts the PostgreSQL settings from a Patroni config file. */
@@ -303,9 +318,9 @@ class PairwiseIT {
 		return output;
 	}
 
-	private void note(Output output, String what, Map<String, String> answers) {
+	private void note(Output output, String what, Sample sample) {
 		if (output.failed()) {
-			this.complaints.add(what + " from " + answers + ": " + output.text());
+			this.complaints.add(what + " from " + sample + ": " + output.text());
 		}
 	}
 

@@ -3,11 +3,9 @@ package dev.pghaadvisor.lab.check;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Map;
 
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.Persona;
-import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.patroni.StrictMode;
 import dev.pghaadvisor.lab.Lab;
 import dev.pghaadvisor.lab.deploy.Deployment;
@@ -36,7 +34,7 @@ class SynchronousGapIT {
 			Root host = enclosure.root("pg1",
 					Image.tools(Persona.of(platform + "-simple-3").plan().shape().platform()));
 			Files.write(host.file("/root/gap.sh"), Deployment.resource("/lab/synchronous_gap.sh"));
-			Bundle bundle = Components.bundle(Persona.LEDGER.plan(), Map.of());
+			Bundle bundle = Persona.LEDGER.bundle();
 			for (String path : List.of(StrictMode.SETTING, StrictMode.CALLBACK)) {
 				Files.writeString(host.file(path), bundle.file("hosts/pg1" + path).text());
 			}

@@ -1,11 +1,9 @@
 package dev.pghaadvisor.lab.client;
 
 import java.util.List;
-import java.util.Map;
 
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.Persona;
-import dev.pghaadvisor.component.Components;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,7 +24,7 @@ class ClientEndpointTests {
 		ClientEndpoint endpoint = new ClientEndpoint(persona.plan(), null, "ca.crt");
 		assertThat(endpoint.write()).isEqualTo(write);
 		assertThat(endpoint.read()).isEqualTo(read);
-		Bundle bundle = Components.bundle(persona.plan(), Map.of());
+		Bundle bundle = persona.bundle();
 		String readme = bundle.file("INSTALL.md").text() + bundle.file("CONNECT.md").text();
 		if (persona.plan().balancer() == null) {
 			assertThat(readme).contains(write.replaceFirst("[?].*", ""));

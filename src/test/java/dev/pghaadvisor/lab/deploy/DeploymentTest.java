@@ -98,7 +98,7 @@ abstract class DeploymentTest {
 	/** Selects the persona and sets inventory fields in the API's format. */
 	final void take(Persona persona, Map<String, Object> inventory) {
 		this.persona = persona;
-		this.inventory = inventory;
+		this.inventory = persona.sample().with(Map.of(), inventory).request().inventory();
 		this.plan = persona.plan(inventory);
 		this.stopwatch = new Stopwatch(persona.shape());
 	}

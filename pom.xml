@@ -38,7 +38,7 @@
 		<pico.version>2.1.1</pico.version>
 		<playwright.version>1.64.0</playwright.version>
 		<spring-javaformat.version>0.0.48</spring-javaformat.version>
-		<springdoc.version>3.2.0</springdoc.version>
+		<springdoc.version>3.3.1</springdoc.version>
 		<swagger.version>2.2.56</swagger.version>
 	</properties>
 
@@ -366,12 +366,10 @@
 					<trimStackTrace>false</trimStackTrace>
 					<!-- The logs are in target/surefire-reports. -->
 					<redirectTestOutputToFile>true</redirectTestOutputToFile>
-					<!-- Prints only the totals and the failures. -->
+					<!-- The listener Took prints a shorter line for each class. -->
 					<statelessTestsetInfoReporter>
 						<disable>true</disable>
 					</statelessTestsetInfoReporter>
-					<!-- Uses two separate JVMs, because tests that start Spring share static state within a JVM. -->
-					<forkCount>2</forkCount>
 					<excludedGroups>${advisor.tests.excluded}</excludedGroups>
 				</configuration>
 			</plugin>
@@ -391,7 +389,7 @@
 					<forkCount>2</forkCount>
 					<!-- The logs are in target/failsafe-reports. -->
 					<redirectTestOutputToFile>true</redirectTestOutputToFile>
-					<!-- Prints only the totals and the failures. -->
+					<!-- The listener Took prints a shorter line for each class. -->
 					<statelessTestsetInfoReporter>
 						<disable>true</disable>
 					</statelessTestsetInfoReporter>
@@ -433,8 +431,13 @@
 
 	<profiles>
 		<profile>
-			<!-- Adds the slow sweeps, which are marked with @Exhaustive. -->
+			<!-- Adds the tests marked with @Exhaustive. -Dtest activates it, so that a named test always runs. -->
 			<id>exhaustive</id>
+			<activation>
+				<property>
+					<name>test</name>
+				</property>
+			</activation>
 			<properties>
 				<advisor.tests.excluded>lab</advisor.tests.excluded>
 			</properties>

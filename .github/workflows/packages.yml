@@ -18,8 +18,8 @@ jobs:
           - { platform: rhel-9, image: "rockylinux/rockylinux:9" }
           - { platform: rhel-10, image: "rockylinux/rockylinux:10" }
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "17"

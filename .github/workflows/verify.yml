@@ -10,12 +10,12 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "17"
           cache: maven
       - run: mvn -B -ntp verify
-      - name: Prove the rules
-        run: mvn -B -ntp surefire:test -Pexhaustive -Dtest=ProofsTests
+      - name: Prove the rules, and run the slow unit tests
+        run: mvn -B -ntp surefire:test -Pexhaustive -Dgroups=exhaustive -DforkCount=2

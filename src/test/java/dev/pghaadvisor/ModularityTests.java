@@ -19,6 +19,7 @@ import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Checks that dependencies between packages, including nested packages, go in only one
  * direction.
  */
+@Exhaustive
 class ModularityTests {
 
 	/** Each package can use only the packages listed before it. */

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
 
 /** Tests for {@link RuleFileFailure}. */
 @ExtendWith(OutputCaptureExtension.class)
+@Exhaustive
 class RuleFileFailureTests {
 
 	@Test

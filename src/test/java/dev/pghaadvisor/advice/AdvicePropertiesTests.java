@@ -20,6 +20,7 @@ import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Sweep;
 import org.junit.jupiter.api.Test;
 
 import static dev.pghaadvisor.advice.Recommendations.ADVISOR;
@@ -32,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Exhaustive
 class AdvicePropertiesTests {
 
-	private static final int CASES = Integer.getInteger("properties.cases", 100);
+	private static final int CASES = Sweep.cases(24, 100);
 
 	private static final Pattern FILE = Pattern.compile("(?<![\\w/.-])(?:[a-z]+[.]yml|[A-Z]+[.]md)\\b");
 

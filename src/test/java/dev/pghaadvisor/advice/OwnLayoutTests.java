@@ -22,6 +22,7 @@ import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,7 +85,7 @@ class OwnLayoutTests {
 	void everySafeLayoutGetsFilesThatItsAnswersFileReproduces() {
 		Random random = new Random(46);
 		ReportWriter writer = new ReportWriter(ADVISOR);
-		for (int made = 0; made < 25;) {
+		for (int made = 0; made < Sweep.cases(8, 25);) {
 			List<String> kinds = random.nextBoolean() ? List.of("d", "de", "de", "e", "h", "eh")
 					: List.of("d", "de", "deh", "dh", "e");
 			String layout = random.ints(2 + random.nextInt(20), 0, kinds.size())

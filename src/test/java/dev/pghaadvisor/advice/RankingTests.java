@@ -23,6 +23,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +38,7 @@ class RankingTests {
 
 	private static final Advisor ADVISOR = Recommendations.ADVISOR;
 
-	private static final int CASES = Integer.getInteger("properties.cases", 60);
+	private static final int CASES = Sweep.cases(15, 60);
 
 	@Test
 	void theOtherDesignWinsIfItMeetsMoreOnTheSameMachines() {

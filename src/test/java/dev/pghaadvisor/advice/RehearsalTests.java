@@ -18,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Tests for {@link Rehearsal}. */
+@Exhaustive
 class RehearsalTests {
 
 	@TempDir
@@ -32,7 +33,6 @@ class RehearsalTests {
 	 * The defaults trigger none of these problems, and presets trigger only the first.
 	 */
 	@ParameterizedTest
-	@Exhaustive
 	@CsvSource(delimiter = '|',
 			textBlock = """
 					timers.yaml   | retry-timeout: "5" } }           | retry-timeout: "10" } }                     | the preset payments | timers-within-ttl: loop_wait 5 + 2 * retry_timeout 10 = 25 > ttl 20

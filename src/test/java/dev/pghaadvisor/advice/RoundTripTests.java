@@ -21,6 +21,7 @@ import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.support.Sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,7 +35,7 @@ public class RoundTripTests {
 		Random random = SeededAnswers.random(20270102);
 		List<String> wrong = Stream.generate(() -> SeededAnswers.next(random))
 			.filter((answers) -> ADVISOR.evaluate(answers, Map.of()).plan() != null)
-			.limit(Integer.getInteger("properties.cases", 60))
+			.limit(Sweep.cases(10, 60))
 			.flatMap(RoundTripTests::differences)
 			.toList();
 		assertThat(wrong).isEmpty();

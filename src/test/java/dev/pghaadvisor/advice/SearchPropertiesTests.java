@@ -20,6 +20,7 @@ import dev.pghaadvisor.plan.settings.Watchdog;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Exhaustive
 class SearchPropertiesTests {
 
-	private static final int CASES = Integer.getInteger("properties.cases", 100);
+	private static final int CASES = Sweep.cases(24, 100);
 
 	private static final Advisor ADVISOR = Recommendations.ADVISOR;
 

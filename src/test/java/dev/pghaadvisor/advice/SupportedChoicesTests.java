@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import dev.pghaadvisor.plan.PlanChoices;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +23,7 @@ class SupportedChoicesTests {
 
 	/** An unlisted choice would never be validated against the rule files. */
 	@Test
+	@Exhaustive
 	void listsEveryChoiceDeclaredInCode() throws ReflectiveOperationException {
 		List<Choice<?>> declared = new ArrayList<>();
 		for (JavaClass type : new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())

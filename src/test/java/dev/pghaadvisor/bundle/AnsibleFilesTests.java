@@ -2,6 +2,7 @@ package dev.pghaadvisor.bundle;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -40,9 +41,11 @@ class AnsibleFilesTests {
 	@ParameterizedTest
 	@MethodSource("dev.pghaadvisor.bundle.Sample#all")
 	void theTopologyHasEveryKeyThatAPlayReads(Sample sample) {
+		Map<String, JsonNode> topologies = new HashMap<>();
 		Playbooks.of(sample.bundle()).forEach((file) -> {
 			String folder = file.path().startsWith("second/") ? "second/" : "";
-			JsonNode topology = JsonMapper.shared().readTree(sample.bundle().file(folder + "topology.json").text());
+			JsonNode topology = topologies.computeIfAbsent(folder + "topology.json",
+					(path) -> JsonMapper.shared().readTree(sample.bundle().file(path).text()));
 			assertThat(KEY.matcher(file.text()).results().map((key) -> key.group(1))).as(file.path())
 				.noneMatch((key) -> topology.at(key.replace('.', '/')).isMissingNode());
 		});

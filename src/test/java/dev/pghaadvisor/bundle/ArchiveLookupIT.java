@@ -11,6 +11,7 @@ import java.util.Map;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.addon.Backups;
 import dev.pghaadvisor.review.Reviews;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * members.
  */
 @Requires(Requirement.HOST_SHELL)
+@Exhaustive
 class ArchiveLookupIT {
 
 	private static final Bundle BUNDLE = Components

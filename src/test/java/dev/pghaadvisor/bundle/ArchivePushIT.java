@@ -8,6 +8,7 @@ import java.util.Map;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.addon.Backups;
 import dev.pghaadvisor.review.Reviews;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * every file.
  */
 @Requires(Requirement.HOST_SHELL)
+@Exhaustive
 class ArchivePushIT {
 
 	private static final Bundle BUNDLE = Components

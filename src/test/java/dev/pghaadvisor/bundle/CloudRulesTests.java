@@ -15,6 +15,7 @@ import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.InboundRule;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.review.Reviews;
+import dev.pghaadvisor.support.Sweep;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,14 +30,16 @@ class CloudRulesTests {
 			Map.of("pooler", "session", "backups", "host", "sites", "two"),
 			Map.of("pooler", "transaction", "platform", "rhel-9", "read-scaling", "now"));
 
-	static Stream<Map<String, String>> answers() {
-		return Stream.of("aws", "azure", "gcp", "other-cloud")
+	static List<Map<String, String>> answers() {
+		List<Map<String, String>> all = Stream.of("aws", "azure", "gcp", "other-cloud")
 			.flatMap((network) -> Stream.of("none", "advanced").flatMap((routing) -> ADD_ONS.stream().map((more) -> {
 				Map<String, String> answers = new HashMap<>(more);
 				answers.putAll(Map.of("criticality", "internal", "network", network, "load-balancer", "existing",
 						"routing", routing));
 				return answers;
-			})));
+			})))
+			.toList();
+		return Sweep.of(7, all);
 	}
 
 	@ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.bundle;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -16,9 +17,11 @@ import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.report.Decision;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.support.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static dev.pghaadvisor.advice.Recommendations.ADVISOR;
@@ -37,11 +40,15 @@ class KeptServerTests {
 		return String.valueOf(new ReportWriter(ADVISOR).view(recommendation).opening().existing());
 	}
 
+	static List<String> answers() {
+		return Sweep.of(3, List.of("", "hosts=two", "hosts=two&rpo=zero", "criticality=internal&pooler=transaction",
+				"criticality=internal&hosts=two-and-witness&backups=s3", "host-failures=two", "sites=two-and-witness",
+				"sites=three", "reporting=replica", "network=aws", "hosts=two&network=other-cloud", "network=routed",
+				"platform=debian-12&encryption=plain", "hosts=two&workload=large"));
+	}
+
 	@ParameterizedTest
-	@ValueSource(strings = { "", "hosts=two", "hosts=two&rpo=zero", "criticality=internal&pooler=transaction",
-			"criticality=internal&hosts=two-and-witness&backups=s3", "host-failures=two", "sites=two-and-witness",
-			"sites=three", "reporting=replica", "network=aws", "hosts=two&network=other-cloud", "network=routed",
-			"platform=debian-12&encryption=plain", "hosts=two&workload=large" })
+	@MethodSource("answers")
 	void anyDatabaseHostOnlyVotesAtFirstAndTheResultEqualsANewCluster(String answers) {
 		ClusterPlan fresh = consult(answers, "").plan();
 		Map<String, String> expected = Components.hostTexts(fresh);

@@ -7,6 +7,7 @@ import java.util.Map;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.review.Reviews;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs Keepalived's check with stand-ins for curl and sleep. */
 @Requires(Requirement.HOST_SHELL)
+@Exhaustive
 class VipCheckIT {
 
 	/** The files own and peer have an HAProxy's answers before and after a wait. */

@@ -14,6 +14,7 @@ import dev.pghaadvisor.support.Command;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
+import dev.pghaadvisor.support.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +55,9 @@ class PendingChangeTests {
 		String confirmed = folder.read(ANSWERS);
 		boolean pending = false;
 		List<Step> steps = new ArrayList<>(List.of(Step.values()));
-		steps.addAll(List.of(Step.values()));
+		if (Sweep.WHOLE) {
+			steps.addAll(List.of(Step.values()));
+		}
 		Collections.shuffle(steps, new Random(Long.getLong("seed", 1) + kind.hashCode()));
 		for (int turn = 0; turn < steps.size(); turn++) {
 			switch (steps.get(turn)) {

@@ -25,6 +25,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.request.Advised;
+import dev.pghaadvisor.support.Sweep;
 import dev.pghaadvisor.web.PagesTest;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
@@ -66,7 +67,7 @@ class VersionTwoTests {
 	void seededAnswersGiveOneClusterWithAndWithoutTheRecommendedHosts() throws IOException {
 		Random random = SeededAnswers.random(20270111);
 		List<String> wrong = new ArrayList<>();
-		int left = Integer.getInteger("properties.cases", 25);
+		int left = Sweep.cases(3, 25);
 		while (left > 0) {
 			Map<String, String> answers = SeededAnswers.next(random);
 			answers.remove("derive");

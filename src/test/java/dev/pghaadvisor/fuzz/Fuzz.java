@@ -4,21 +4,22 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
+import dev.pghaadvisor.support.Sweep;
 import org.opentest4j.TestAbortedException;
 
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 
 /**
- * Checks a property against many inputs, each with its own seed. A normal run tries a few
- * thousand inputs across all properties. {@code mvn test
+ * Checks a property against many inputs, each with its own seed. A whole {@link Sweep}
+ * tries a few thousand inputs across all properties. {@code mvn test
  * -Dtest='*FuzzTests,ErrorPagesTests' -Dadvisor.fuzz=100000} sets the count, and {@code
  * -Dadvisor.fuzz.seed=7} sets the first seed. A failure reports the seed that reproduces
  * it.
  */
 public final class Fuzz {
 
-	private static final int INPUTS = Integer.getInteger("advisor.fuzz", 3_000);
+	private static final int INPUTS = Integer.getInteger("advisor.fuzz", Sweep.WHOLE ? 3_000 : 750);
 
 	private static final long SEED = Long.getLong("advisor.fuzz.seed", 20_260);
 

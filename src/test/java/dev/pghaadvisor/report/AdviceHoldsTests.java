@@ -21,6 +21,7 @@ import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Sweep;
 import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Exhaustive
 class AdviceHoldsTests {
 
-	private static final int CASES = Integer.getInteger("properties.cases", 100);
+	private static final int CASES = Sweep.cases(25, 100);
 
 	private static final ReportWriter WRITER = new ReportWriter(ADVISOR);
 

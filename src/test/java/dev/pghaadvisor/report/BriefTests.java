@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,6 +46,7 @@ class BriefTests {
 	}
 
 	@Test
+	@Exhaustive
 	void drawsEachHostOnceInEveryTestCase() {
 		assertThat(Recommendations.ADVISOR.ruleBook().situations()).isNotEmpty().allSatisfy((situation) -> {
 			Brief brief = brief(situation.answers());

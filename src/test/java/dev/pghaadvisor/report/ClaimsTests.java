@@ -26,6 +26,8 @@ import dev.pghaadvisor.forecast.TypedAssumptions;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.shape.HostSlot;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Sweep;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.text.Messages;
 import org.junit.jupiter.api.Test;
@@ -149,7 +151,7 @@ class ClaimsTests {
 
 	@Test
 	void everySectionHasTheSameAvailability() {
-		assertThat(SEEDED).allSatisfy((one) -> {
+		assertThat(Sweep.of(15, SEEDED)).allSatisfy((one) -> {
 			Availability year = one.assessment().availability();
 			Report view = WRITER.sections(one);
 			boolean scored = year.fits() || one.advice().answers().isAsked("availability");
@@ -168,7 +170,7 @@ class ClaimsTests {
 
 	@Test
 	void theOutageHasOneBoundInWholeSeconds() {
-		assertThat(SEEDED).filteredOn((one) -> !one.assessment().outage().unbounded())
+		assertThat(Sweep.of(15, SEEDED)).filteredOn((one) -> !one.assessment().outage().unbounded())
 			.isNotEmpty()
 			.allSatisfy((one) -> {
 				OutageBound bound = one.assessment().outage();
@@ -187,6 +189,7 @@ class ClaimsTests {
 	}
 
 	@Test
+	@Exhaustive
 	void aWarningOffersTheRemedyOfItsRequirement() {
 		List<Report> reports = new ArrayList<>(SEEDED.stream().map(WRITER::sections).toList());
 		reports.addAll(List.of(view("without-standby=continue", Map.of()), view("availability=99.999", Map.of())));

@@ -21,6 +21,7 @@ import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.report.DesignReasons.Topic;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Sweep;
 import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +51,7 @@ class DecisionEffectsTests {
 		Stream.concat(Stream.of(Map.of("derive", "all")), Stream.generate(() -> SeededAnswers.next(random)))
 			.map((answers) -> ADVISOR.consult(answers, Map.of()))
 			.filter(Recommendation::hasBundle)
-			.limit(Integer.getInteger("properties.cases", 8))
+			.limit(Sweep.cases(3, 8))
 			.forEach((before) -> {
 				for (Question question : ADVISOR.questionnaire().questions()) {
 					Map<String, String> answers = before.given();
@@ -137,7 +138,7 @@ class DecisionEffectsTests {
 					Stream.generate(() -> ADVISOR.consult(SeededAnswers.next(random), Map.of())))
 			.filter((advice) -> advice.explanation().otherDesign().isPresent()
 					&& advice.advice().allows(advice.advice().design().other()))
-			.limit(Integer.getInteger("properties.cases", 30))
+			.limit(Sweep.cases(10, 30))
 			.forEach((advice) -> {
 				Recommendation linked = ADVISOR.consult(advice.given(),
 						Map.of("design", advice.advice().design().other().id()));

@@ -25,6 +25,7 @@ import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.report.DesignReasons.Topic;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleFileException;
+import dev.pghaadvisor.support.Exhaustive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,6 +39,7 @@ class DesignReasonsTests {
 	private final Set<String> seen = new TreeSet<>();
 
 	@Test
+	@Exhaustive
 	void theRowsNeverContradictTheVerdictAndIncludeItsRule() {
 		Random random = SeededAnswers.random(20270104);
 		Stream

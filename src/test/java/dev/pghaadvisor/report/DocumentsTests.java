@@ -120,14 +120,14 @@ class DocumentsTests {
 	@Test
 	void listsEachFixAfterItsBlocker() {
 		ReportView view = WRITER.view(Recommendations.blocked());
-		assertThat(text(this.documents.html(view))).containsSubsequence("id=\"blockers\"", "id=\"changes\"")
+		assertThat(text(this.documents.html(view))).containsPattern("(?s)id=\"blockers\".*id=\"changes\"")
 			.doesNotContain("id=\"warnings\"");
 		assertThat(text(this.documents.markdown(view)))
 			.containsSubsequence("## Why there are no files", "## What would change it")
 			.doesNotContain("## Before you build")
 			.containsOnlyOnce("## Why there are no files");
 		assertThat(text(this.documents.html(WRITER.view(Recommendations.full()))))
-			.containsSubsequence("id=\"why-this-design\"", "id=\"warnings\"");
+			.containsPattern("(?s)id=\"why-this-design\".*id=\"warnings\"");
 	}
 
 	@Test

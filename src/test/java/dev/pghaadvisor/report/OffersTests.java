@@ -22,6 +22,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Sweep;
 import dev.pghaadvisor.text.Message;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -48,7 +49,7 @@ class OffersTests {
 					Stream.generate(() -> SeededAnswers.next(random)))
 			.map((answers) -> ADVISOR.consult(answers, Map.of()))
 			.filter(Recommendation::hasBundle)
-			.limit(Integer.getInteger("properties.cases", 100))
+			.limit(Sweep.cases(30, 100))
 			.forEach(this::followAll);
 		assertThat(this.wrong).isEmpty();
 		assertThat(this.kinds).containsExactly("layers", "remedy", "warning");

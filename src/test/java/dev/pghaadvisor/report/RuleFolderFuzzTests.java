@@ -27,6 +27,7 @@ import dev.pghaadvisor.rules.Preset;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleFileException;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,7 +72,8 @@ class RuleFolderFuzzTests {
 			try {
 				RuleBook book = RuleBook.load(rules, SupportedChoices.ALL);
 				Rehearsal.of(book);
-				assertThatCode(() -> serve(book, 3)).as("%d: %s", SEED + index, mutant).doesNotThrowAnyException();
+				assertThatCode(() -> serve(book, Sweep.WHOLE ? 3 : 15)).as("%d: %s", SEED + index, mutant)
+					.doesNotThrowAnyException();
 				served++;
 			}
 			catch (RuleFileException ex) {
@@ -89,7 +91,7 @@ class RuleFolderFuzzTests {
 	void theShippedFolderHandlesEveryAnswer() throws Exception {
 		RuleBook book = RuleBook.load(Path.of("rules"), SupportedChoices.ALL);
 		Rehearsal.of(book);
-		serve(book, 1);
+		serve(book, Sweep.WHOLE ? 1 : 4);
 	}
 
 	@Test

@@ -11,9 +11,11 @@ import dev.pghaadvisor.review.check.SamplePasswords;
 import dev.pghaadvisor.review.paste.Collected;
 import dev.pghaadvisor.review.paste.Upload;
 import dev.pghaadvisor.support.Command;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs collect.sh on single files. The suite review-patch runs it on whole hosts. */
 @Requires(Requirement.HOST_SHELL)
+@Exhaustive
+@TimeLimited
 class CollectorTests {
 
 	@TempDir

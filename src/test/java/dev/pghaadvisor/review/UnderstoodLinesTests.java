@@ -69,6 +69,8 @@ class UnderstoodLinesTests {
 					NO | ports differ | PROXIES_AND_POOLERS | pgbouncer | port=5432 | password=Blue-77 port=5433
 					NO | logins differ | PROXY | db1.*yml | Zq7wXk93 | Blue-77
 					""")
+	@Exhaustive
+	@TimeLimited
 	void answersForTheFilesAndNeverTheOppositeForCollectedOnes(Reply reply, String reason, Tutorial cluster,
 			String paths, String from, String to) throws IOException {
 		Map<String, String> files = cluster.with(paths, from, to.replace('~', '\n'));

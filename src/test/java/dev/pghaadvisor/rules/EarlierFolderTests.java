@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.advice.Rehearsal;
 import dev.pghaadvisor.advice.SupportedChoices;
 import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ class EarlierFolderTests {
 	}
 
 	@Test
+	@Exhaustive
 	void eachFileIsOptional() throws Exception {
 		for (String name : RuleFiles.bundled().texts().keySet()) {
 			copyWithout(name);

@@ -9,8 +9,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a slow test, such as a sweep over many inputs or a run of Ansible. These tests
- * run with {@code -Pexhaustive}, as in CI.
+ * Marks a test that {@code mvn verify} leaves to CI, such as a {@link Sweep}, a run of
+ * Ansible or the details of a page. These tests run with {@code -Pexhaustive}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

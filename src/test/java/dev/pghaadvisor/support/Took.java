@@ -22,9 +22,9 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Prints which tests are skipped, and why. If {@code -Dadvisor.took} specifies a file,
- * the run ends with a table of timings for test classes and lab steps. The table is also
- * saved to that file.
+ * Prints each finished test class, and why tests are skipped. If {@code -Dadvisor.took}
+ * specifies a file, the run ends with a table of timings for test classes and lab steps.
+ * The table is also saved to that file.
  */
 public final class Took implements TestExecutionListener {
 
@@ -83,7 +83,11 @@ public final class Took implements TestExecutionListener {
 		}
 		Long start = this.begun.remove(test.getUniqueId());
 		if (start != null && test.getSource().filter(ClassSource.class::isInstance).isPresent()) {
-			this.classes.add(new Row("class", since(start), name(test), ""));
+			Row row = new Row("class", since(start), name(test), "");
+			this.classes.add(row);
+			if (FILE.isEmpty()) {
+				CONSOLE.print(row.aligned());
+			}
 		}
 	}
 

@@ -16,6 +16,7 @@ import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.advice.SeededAnswers;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Sweep;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -47,7 +48,8 @@ class FormAndApiTests {
 		Random random = new Random(20261230);
 		List<String> networks = List.of("routed", "routed", "other-cloud", "same-l2", "aws");
 		int built = 0;
-		for (int number = 0; number < 60; number++) {
+		int cases = Sweep.cases(15, 60);
+		for (int number = 0; number < cases; number++) {
 			Map<String, String> answers = SeededAnswers.next(random);
 			answers.putAll(Map.of("derive", "all", "network", networks.get(number % networks.size())));
 			answers.remove("backups");
@@ -60,7 +62,7 @@ class FormAndApiTests {
 				built += file.isEmpty() ? 0 : 1;
 			}
 		}
-		assertThat(built).isGreaterThan(20);
+		assertThat(built).isGreaterThan(cases / 3);
 	}
 
 	private String fromApi(Map<String, String> answers, int hosts, boolean apart) throws IOException {

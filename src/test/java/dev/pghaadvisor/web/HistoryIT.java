@@ -11,11 +11,13 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.PlaywrightException;
 import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Plays the journeys in Chromium. */
 @Exhaustive
+@ExtendWith(ShuffledJourneysOnly.class)
 class HistoryIT extends HistoryJourneys {
 
 	@Override

@@ -62,6 +62,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
+	@Exhaustive
 	void aLateUpdateIgnoresTheButtonThatHasTheFocus() {
 		Page page = open(desktop());
 		page.navigate("/advisor");

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.support.Command;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs {@code .ci/lab} in a small repository, with a stand-in for Maven. */
 @Requires({ Requirement.BASH, Requirement.GIT })
+@Exhaustive
+@TimeLimited
 class RunnerTests {
 
 	private static final String MAVEN = """

@@ -16,8 +16,10 @@ import dev.pghaadvisor.lab.machine.Ansible;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Command;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,6 +29,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /** Finds mistakes in the suites without booting a machine. */
+@Exhaustive
+@TimeLimited
 class SuiteTests {
 
 	private static final Advisor ADVISOR = new Advisor(RuleBook.bundled(), Measurements.of(Map.of()));

@@ -22,6 +22,7 @@ import dev.pghaadvisor.advice.SeededAnswers;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.ClusterRequest;
+import dev.pghaadvisor.support.Sweep;
 import dev.pghaadvisor.web.PagesTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,7 +42,7 @@ class UnchangedRequestTests {
 
 	@Test
 	void aRequestComparedWithItselfChangesNothing() throws IOException {
-		int cases = Integer.getInteger("properties.cases", 40);
+		int cases = Sweep.cases(4, 40);
 		Random random = SeededAnswers.random(20270101);
 		List<String> wrong = new ArrayList<>();
 		for (int valid = 0; valid < cases;) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Submits each action of the page, and stores a change request. */
 @PagesTest
+@Exhaustive
 class ChangePageTests {
 
 	private static final String RUNNING = "answers: {criticality: business, availability: '99.9'}\ninventory: {design: simple, size: simple-3, entry: keepalived}";

@@ -2,6 +2,7 @@ package dev.pghaadvisor.web.compare;
 
 import java.io.IOException;
 
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests the page that compares two sets of answers side by side. */
 @PagesTest
+@Exhaustive
 class ComparePageTests {
 
 	@Autowired

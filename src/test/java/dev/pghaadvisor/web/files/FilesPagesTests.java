@@ -2,12 +2,14 @@ package dev.pghaadvisor.web.files;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Sweep;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests the file preview before anything is stored. */
 @PagesTest
+@Exhaustive
 class FilesPagesTests {
 
 	private static final String ANSWERS = "?read-scaling=now";
@@ -28,11 +31,10 @@ class FilesPagesTests {
 	private MockMvcTester mvc;
 
 	@Test
-	@Exhaustive
 	void everyPreviewMatchesTheFileInTheZip() throws IOException {
 		Map<String, byte[]> files = unpacked();
 		assertThat(files).hasSizeGreaterThan(50);
-		for (Map.Entry<String, byte[]> file : files.entrySet()) {
+		for (Map.Entry<String, byte[]> file : Sweep.of(20, List.copyOf(files.entrySet()))) {
 			assertThat(this.mvc.get().uri("/advice/raw/" + file.getKey() + ANSWERS).exchange()).as(file.getKey())
 				.hasStatusOk()
 				.body()

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests the home page and the answers file upload. */
 @PagesTest
+@Exhaustive
 class LandingPagesTests {
 
 	@Autowired

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * applies only to rules, because tables have multi-part phrases.
  */
 @PagesTest
+@Exhaustive
 class PlainPagesTests {
 
 	private static final Pattern NO_PROSE = Pattern.compile("(?s)<(script|style|pre|code|textarea)\\b.*?</\\1>");

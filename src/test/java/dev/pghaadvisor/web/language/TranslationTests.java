@@ -17,6 +17,7 @@ import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Sweep;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import dev.pghaadvisor.web.input.GivenAnswers;
@@ -186,7 +187,7 @@ class TranslationTests {
 		Random random = new Random(Long.getLong("advisor.translation.seed", 1));
 		List<String> pages = new ArrayList<>(List.of(advice(Map.of("derive", "all", "hosts", "two")),
 				advice(Map.of("derive", "all", "sites", "two"))));
-		while (pages.size() < 150) {
+		while (pages.size() < Sweep.cases(20, 150)) {
 			Map<String, String> answers = new HashMap<>(Map.of("derive", "all"));
 			for (Question question : this.advisor.questionnaire().questions()) {
 				if (random.nextInt(4) == 0) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests storing, sharing and deleting reports, including with hostile input. */
 @PagesTest
+@Exhaustive
 class ReportPagesTests {
 
 	@Autowired

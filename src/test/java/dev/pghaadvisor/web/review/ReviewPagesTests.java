@@ -7,6 +7,7 @@ import java.util.Map;
 import dev.pghaadvisor.review.FactsCode;
 import dev.pghaadvisor.review.Reviews;
 import dev.pghaadvisor.review.check.ConfigChecks;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests the review's pages and its API. */
 @PagesTest
 @ExtendWith(OutputCaptureExtension.class)
+@Exhaustive
 class ReviewPagesTests {
 
 	private static final String SECRET = "Zq7wXk93";

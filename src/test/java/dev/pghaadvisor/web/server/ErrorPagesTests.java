@@ -10,6 +10,8 @@ import java.util.List;
 
 import dev.pghaadvisor.fuzz.Fuzz;
 import dev.pghaadvisor.fuzz.Hostile;
+import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests error responses on a real server. */
 @ServerTest
+@Exhaustive
+@TimeLimited
 class ErrorPagesTests {
 
 	/** Mostly valid URL characters, since the servlet container rejects invalid ones. */

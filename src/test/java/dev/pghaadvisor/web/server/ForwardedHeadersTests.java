@@ -2,6 +2,8 @@ package dev.pghaadvisor.web.server;
 
 import java.io.IOException;
 
+import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +20,8 @@ import org.springframework.context.annotation.Import;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests which client address is used for rate limiting, with and without a proxy. */
+@Exhaustive
+@TimeLimited
 class ForwardedHeadersTests {
 
 	private static final int MOST = 100;

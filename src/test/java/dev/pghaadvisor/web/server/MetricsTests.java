@@ -10,6 +10,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -18,6 +20,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Checks that the metrics in docs/run.md exist. */
 @ServerTest
+@Exhaustive
+@TimeLimited
 class MetricsTests {
 
 	/** A table row that starts with a PromQL metric selector. */

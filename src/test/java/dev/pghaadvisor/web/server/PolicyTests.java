@@ -1,5 +1,6 @@
 package dev.pghaadvisor.web.server;
 
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Checks that every page follows the content security policy. */
 @PagesTest
+@Exhaustive
 class PolicyTests {
 
 	@Autowired

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests for {@link RequestId} and the related log output. */
 @ServerTest
+@Exhaustive
+@TimeLimited
 class RequestIdTests {
 
 	private static final Pattern HEADER = Pattern.compile("\r\nX-Request-Id: (\\S*)\r\n");

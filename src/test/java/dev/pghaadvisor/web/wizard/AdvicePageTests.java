@@ -2,6 +2,7 @@ package dev.pghaadvisor.web.wizard;
 
 import java.util.List;
 
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests the recommendation page without JavaScript. */
 @PagesTest
+@Exhaustive
 class AdvicePageTests {
 
 	@Autowired

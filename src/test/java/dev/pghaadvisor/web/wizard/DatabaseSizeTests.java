@@ -2,6 +2,7 @@ package dev.pghaadvisor.web.wizard;
 
 import java.nio.charset.StandardCharsets;
 
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Follows the database's size from the wizard to the report. */
 @PagesTest
+@Exhaustive
 class DatabaseSizeTests {
 
 	@Autowired

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Pasted hosts are shown as they were understood, before a report is created. */
 @PagesTest
+@Exhaustive
 class HostTableTests {
 
 	private static final String INVENTORY = "[pg_lb]\nlb1 ansible_host=10.8.0.1\nlb2 ansible_host=10.8.0.2\n[pg_nodes]\ndb1 ansible_host=10.8.0.3\ndb2:2222 ansible_host=10.8.0.4\ndb3 ansible_host=10.8.0.5\n[web]\nwww ansible_host=10.8.0.6\n[all:vars]\nansible_user=deploy\nansible_password=hunter2";

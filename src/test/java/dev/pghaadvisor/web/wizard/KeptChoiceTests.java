@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Step three asks which host is the existing server. */
 @PagesTest
+@Exhaustive
 class KeptChoiceTests {
 
 	private static final String ZIP = "/advice/bundle.zip";

@@ -11,6 +11,7 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests what a user gets who accepts what the wizard and the presets offer. */
 @PagesTest
+@Exhaustive
 class SafeDefaultsTests {
 
 	private static final String HOSTS = "db1 10.8.0.11\ndb2 10.8.0.12\ndb3 10.8.0.13";

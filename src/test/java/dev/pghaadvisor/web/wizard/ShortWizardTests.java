@@ -24,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests the open questions, the answers derived from them, and pasted hosts. */
 @PagesTest
+@Exhaustive
 class ShortWizardTests {
 
 	@Autowired
@@ -92,7 +93,6 @@ class ShortWizardTests {
 	}
 
 	@Test
-	@Exhaustive
 	void derivedAnswersNeverChangeDesignSizeOrEntryPoint() {
 		Questionnaire questionnaire = this.advisor.questionnaire();
 		List<Answers> all = List.of(Answers.of(questionnaire, Map.of()));

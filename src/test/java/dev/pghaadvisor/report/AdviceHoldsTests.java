@@ -109,7 +109,8 @@ class AdviceHoldsTests {
 	void everyAcceptedHostGetsFilesOrIsNamedAsUnused() {
 		Map<String, Object> wrong = new TreeMap<>();
 		TreeSet<String> kinds = new TreeSet<>();
-		requests(CASES).forEach((request) -> {
+		// A small sample would miss one kind of request.
+		requests(Math.max(CASES, 100)).forEach((request) -> {
 			Recommendation advice = request.advice();
 			String paths = String.join("\n", WRITER.bundle(advice).files().keySet());
 			String kind = advice.plan().shape().platform().installed() + " " + OtherSite.of(advice.plan()).isPresent();

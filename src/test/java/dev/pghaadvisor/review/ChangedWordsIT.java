@@ -22,7 +22,6 @@ import dev.pghaadvisor.support.LocalPostgres;
 import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
-import dev.pghaadvisor.support.Sweep;
 import dev.pghaadvisor.web.BrowserTest;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -64,7 +63,7 @@ class ChangedWordsIT extends BrowserTest {
 		Random random = new Random(Long.getLong("advisor.seed", 1));
 		List<String> wrong = new ArrayList<>();
 		int refusals = 0;
-		int rounds = Integer.getInteger("advisor.words", Sweep.WHOLE ? 30 : 12);
+		int rounds = Integer.getInteger("advisor.words", 30);
 		try (LocalPostgres server = name.equals("pg_hba.conf") ? LocalPostgres.made() : null) {
 			if (server != null) {
 				server.start();

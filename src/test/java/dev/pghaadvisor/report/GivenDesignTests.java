@@ -46,6 +46,12 @@ class GivenDesignTests {
 	}
 
 	@Test
+	void saysThatTheAnswersRuleOutTheChosenDesign() {
+		assertThat(Recommendations.ADVISOR.consult(Map.of("hosts", "one"), Map.of("design", "full")).warnings())
+			.anyMatch((warning) -> warning.rule().equals("design-is-impossible"));
+	}
+
+	@Test
 	void explainsWhenTheHostCountOverridesTheRecommendedDesign() {
 		List<Map<String, String>> hosts = IntStream.rangeClosed(1, 5)
 			.mapToObj((host) -> Map.of("name", "db" + host, "address", "192.0.2." + host))

@@ -8,12 +8,14 @@ import java.util.Map;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Bundles for real hosts and a virtual IP contain no example addresses. */
+@Exhaustive
 class RealHostsBundleTests {
 
 	@ParameterizedTest

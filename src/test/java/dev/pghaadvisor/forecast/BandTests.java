@@ -12,6 +12,7 @@ import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -61,6 +62,7 @@ class BandTests {
 
 	@ParameterizedTest
 	@MethodSource("shapes")
+	@Exhaustive
 	void noBandIsWiderThanOneLoopPlusEightSeconds(Shape shape) {
 		for (PatroniTimers timers : timers()) {
 			for (Synchronous synchronous : List.of(OFF, ON, new Synchronous(true, 2))) {

@@ -51,6 +51,7 @@ class PasteTests {
 
 	@ParameterizedTest(name = "{0}")
 	@MethodSource("forms")
+	@Exhaustive
 	void findsTheSameOnTheSameLines(String form, String paste) {
 		assertThat(places(Reviews.of(paste))).isEqualTo(places(Reviews.of(PASTE))).hasSizeGreaterThan(5);
 	}

@@ -112,6 +112,7 @@ class WizardIT extends BrowserTest {
 	}
 
 	@Test
+	@Exhaustive
 	void sharesAReportWithSomeoneWhoCannotDeleteIt() {
 		Page owner = open(desktop());
 		owner.navigate("/advice");

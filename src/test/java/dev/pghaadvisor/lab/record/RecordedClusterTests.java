@@ -20,6 +20,7 @@ import dev.pghaadvisor.plan.network.Transport;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Placement;
+import dev.pghaadvisor.support.Exhaustive;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /** Tests for {@link RecordedCluster}. */
+@Exhaustive
 class RecordedClusterTests {
 
 	private static final Map<String, Evidence> RECORDINGS = Measurements.bundled().files();

@@ -101,6 +101,18 @@ def with_hosts(told: list[Answers]) -> Iterator[Request]:
             yield Request.api("advice", stated | derive, fields)
 
 
+def version_two(told: list[Answers], questions: Mapping[str, list[str]]) -> Iterator[Request]:
+    """Asks for each cluster, and then changes one of its answers."""
+    dice = random.Random(3)
+    for answers in [{}, *told]:
+        stated = {question: option for question, option in answers.items() if question in questions}
+        old = {"version": 2, "answers": stated, "inventory": inventory(dice) if dice.random() < 0.5 else {}}
+        changed = dice.choice(sorted(questions))
+        new = {**old, "answers": {**stated, changed: dice.choice(questions[changed])}}
+        yield Request.post("bundle.zip", old)
+        yield Request.post("diff", {"old": old, "new": new})
+
+
 def generated(server: Server) -> Iterator[Request]:
     dice = random.Random(1)
     told = situations(server)
@@ -108,6 +120,7 @@ def generated(server: Server) -> Iterator[Request]:
     yield from map(Request, ["/", "/rules", "/evidence", "/advisor", "/advice"])
     yield from claims()
     yield from with_hosts(told)
+    yield from version_two(told, server.questions())
     for before, answers in zip(sets[-1:] + sets, sets, strict=False):
         derived = {**answers, "derive": "all"}
         language = {"Accept-Language": dice.choice(["en", "de"])}

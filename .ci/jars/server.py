@@ -28,8 +28,11 @@ class Request:
 
     @staticmethod
     def api(path: str, answers: Answers, inventory: Mapping[str, object] | None = None) -> "Request":
-        body = json.dumps({"answers": answers, "inventory": inventory or {}})
-        return Request("/api/v1/" + path, body, {"Content-Type": "application/json"})
+        return Request.post(path, {"answers": answers, "inventory": inventory or {}})
+
+    @staticmethod
+    def post(path: str, body: Mapping[str, object]) -> "Request":
+        return Request("/api/v1/" + path, json.dumps(body), {"Content-Type": "application/json"})
 
     @staticmethod
     def update(before: Answers, after: Answers) -> "Request":

@@ -21,6 +21,7 @@ import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Sweep;
 import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Exhaustive
 class AdviceHoldsTests {
 
-	private static final int CASES = Integer.getInteger("properties.cases", 100);
+	private static final int CASES = Sweep.cases(25, 100);
 
 	private static final ReportWriter WRITER = new ReportWriter(ADVISOR);
 
@@ -108,7 +109,8 @@ class AdviceHoldsTests {
 	void everyAcceptedHostGetsFilesOrIsNamedAsUnused() {
 		Map<String, Object> wrong = new TreeMap<>();
 		TreeSet<String> kinds = new TreeSet<>();
-		requests(CASES).forEach((request) -> {
+		// A small sample would miss one kind of request.
+		requests(Math.max(CASES, 100)).forEach((request) -> {
 			Recommendation advice = request.advice();
 			String paths = String.join("\n", WRITER.bundle(advice).files().keySet());
 			String kind = advice.plan().shape().platform().installed() + " " + OtherSite.of(advice.plan()).isPresent();

@@ -141,18 +141,19 @@
   };
 
   const handOn = () => {
-    // A stored report never changes, so each way out of it starts a draft.
+    // A stored report can be someone else's, so only a revision starts a draft with its hosts.
+    const carries = (element, address) => !report || (!element.closest('header.site') && /^\/(advice|advisor)\b/.test(address));
     const next = () => (report ? newEntry(fieldsOf(report)) : entry);
     addEventListener('click', (event) => {
       const link = event.target.closest(':is(nav, footer, .step, .report) a[href^="/"]');
-      if (link && !(event.ctrlKey || event.metaKey || event.shiftKey || event.altKey)) {
+      if (link && carries(link, link.pathname) && !(event.ctrlKey || event.metaKey || event.shiftKey || event.altKey)) {
         event.preventDefault();
         location.assign(handover(next(), 'link', link.href));
       }
     });
     addEventListener('submit', ({ target, submitter }) => {
-      if (submitter && (page || target.matches('[data-stored], [action="/advice/files"]'))) {
-        const action = submitter.getAttribute('formaction') ?? target.getAttribute('action');
+      const action = submitter?.getAttribute('formaction') ?? target.getAttribute('action');
+      if (submitter && carries(submitter, action) && (page || target.matches('[data-stored], [action="/advice/files"]'))) {
         // The file viewer has no inputs, so its form can be older than the draft.
         const plain = page || report ? 'form' : 'link';
         submitter.formAction = handover(next(), submitter.matches('[data-offer]') ? 'offer' : plain, action);

@@ -3,7 +3,15 @@
 # Answers are derived in the wizard, and for requests with derive=all. Otherwise, the defaults in questionnaire.yaml
 # apply. List a question after the one that it is derived from. The first of its "cases" that matches wins over its "options".
 - { question: criticality, place: first }
-- { question: workload, place: first }
+- question: workload
+  place: first
+  label: Database size
+  derive:
+    from: criticality
+    note: from what the database is for, or its size in GB
+    options: {}
+    # Running clusters and requests without a version skip this case.
+    cases: [{ id: a-lab-is-small, when: { criticality: [lab] }, then: small }]
 - { question: existing-data, place: first, label: Existing database }
 - question: write-load
   label: Write load

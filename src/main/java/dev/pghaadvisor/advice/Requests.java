@@ -3,6 +3,7 @@ package dev.pghaadvisor.advice;
 import java.util.Map;
 
 import dev.pghaadvisor.advice.earlier.EarlierRequests;
+import dev.pghaadvisor.advice.earlier.EarlierSuggestions;
 import dev.pghaadvisor.advice.intent.ImpliedAnswers;
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -16,7 +17,7 @@ final class Requests {
 	}
 
 	static Intent read(RuleBook book, Map<String, String> answers, Map<String, ?> inventory) {
-		Intent intent = Intent.of(Answers.of(book.questionnaire(), answers), inventory);
+		Intent intent = EarlierSuggestions.keepSize(Intent.of(Answers.of(book.questionnaire(), answers), inventory));
 		if (intent.answers().version() == RequestVersion.UNSTATED) {
 			return EarlierRequests.convert(book, intent);
 		}

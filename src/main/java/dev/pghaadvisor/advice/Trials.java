@@ -48,7 +48,7 @@ final class Trials {
 		return this.tried.computeIfAbsent(List.of(Map.copyOf(change), layout), (key) -> {
 			this.effort.remedyTrials().increment();
 			Answers answers = this.plan.advice().answers();
-			Map<String, String> asked = answers.given();
+			Map<String, String> asked = answers.inSameVersion(answers.given());
 			asked.putAll(change);
 			Map<String, Object> inventory = new HashMap<>(layout);
 			this.plan.inventory()

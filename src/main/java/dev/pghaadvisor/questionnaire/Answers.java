@@ -241,8 +241,20 @@ public final class Answers {
 		return given;
 	}
 
+	/**
+	 * Adds this request's version to other answers, so that they get the same
+	 * suggestions.
+	 */
+	public Map<String, String> inSameVersion(Map<String, String> others) {
+		Map<String, String> request = new LinkedHashMap<>(others);
+		if (this.derive == Derive.ALL && version() == RequestVersion.TWO) {
+			request.put(RequestVersion.KEY, RequestVersion.LATEST);
+		}
+		return request;
+	}
+
 	public Answers with(Map<String, String> change) {
-		Map<String, String> request = given();
+		Map<String, String> request = inSameVersion(given());
 		request.putAll(change);
 		Map<String, String> kept = new HashMap<>(this.adjustments);
 		kept.keySet().removeAll(change.keySet());

@@ -18,6 +18,8 @@ import dev.pghaadvisor.text.Message;
 /** Lists the steps to take after reading the report. */
 final class Steps {
 
+	private static final Message WITH_ANSIBLE = Message.of("step.with-ansible");
+
 	private Steps() {
 	}
 
@@ -35,22 +37,25 @@ final class Steps {
 							: single ? "step.server-backups" : "step.backups-by-hand"));
 		}
 		boolean own = "own".equals(plan.advice().answers().options().get("backups"));
-		String backups = plan.shape().addOns().backedUp() ? "step.rehearse"
+		String backups = plan.shape().addOns().backedUp() ? "step.test-restore"
 				: single ? "step.server-backups" : own ? "step.own-backups" : "step.backups";
 		boolean keeps = KeptServer.of(plan).isPresent();
-		Message prepare = Message.of(keeps ? "step.prepare-interim" : "step.prepare");
+		Message unpack = Message.of(keeps ? "step.prepare-interim" : "step.unpack");
 		List<Message> steps = new ArrayList<>(List.of(machines(plan),
-				plan.inventory().isExample() ? Message.of("step.enter-hosts", prepare) : prepare,
-				Message.of(keeps ? "step.install-interim" : "step.install")));
+				plan.inventory().isExample() ? Message.of("step.enter-hosts", unpack) : unpack));
+		if (keeps) {
+			steps.add(Message.of("step.install-interim"));
+		}
 		if (plan.shape().addOns().s3()) {
 			steps.add(1, Message.of("step.bucket"));
 		}
 		steps.addAll(migration(plan));
 		OtherSite.of(plan)
 			.map((other) -> new EntryPoint(other.plan()))
-			.ifPresent((entry) -> steps.add(Message.of("step.standby",
-					entry.unnamed() ? Message.of("step.second-balancer") : entry.address())));
-		steps.addAll(List.of(Message.of(backups), Message.of(single ? "step.reboot" : "step.drill")));
+			.ifPresent((entry) -> steps
+				.add(Message.of("step.standby", entry.unnamed() ? Message.of("step.second-balancer") : entry.address())
+					.then(WITH_ANSIBLE)));
+		steps.addAll(List.of(Message.of(backups), Message.of(single ? "step.reboot" : "step.test-failover")));
 		return steps;
 	}
 
@@ -64,8 +69,8 @@ final class Steps {
 	private static List<Message> migration(ClusterPlan plan) {
 		ImportMethod method = plan.advice().settings().value(ImportMethod.CHOICE);
 		return (method == ImportMethod.NONE) ? List.of()
-				: List.of(Message.of("step.import-" + method.id(), Rebuild.of(plan).gigabytes(), hours(plan, method)),
-						Message.of("step.cut-over"), oldServer(plan));
+				: List.of(Message.of("step.import-" + method.id(), Rebuild.of(plan).gigabytes(), hours(plan, method))
+					.then(WITH_ANSIBLE), Message.of("step.cut-over"), oldServer(plan));
 	}
 
 	private static Message oldServer(ClusterPlan plan) {

@@ -13,6 +13,7 @@ import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Question;
+import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.Words;
@@ -21,6 +22,13 @@ import dev.pghaadvisor.rules.Words;
 public final class EarlierSuggestions {
 
 	private EarlierSuggestions() {
+	}
+
+	/** Earlier releases sized a lab like any other database. */
+	public static Intent keepSize(Intent intent) {
+		boolean keeps = intent.answers().version() == RequestVersion.UNSTATED || Built.isIn(intent.fields());
+		return (keeps && intent.answers().is("criticality", "lab"))
+				? intent.with(intent.answers().withoutCase("a-lab-is-small")) : intent;
 	}
 
 	/** Earlier releases let commits wait even if the user could lose minutes of them. */

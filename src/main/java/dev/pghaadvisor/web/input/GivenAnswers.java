@@ -184,7 +184,8 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 
 	/**
 	 * Marks a new cluster's answers as version 2, so that they keep their meaning once a
-	 * form adds hosts. Without hosts, derive=all only differs in its interface.
+	 * form adds hosts. Without hosts, derive=all only differs in its interface and a
+	 * lab's size.
 	 */
 	GivenAnswers inLatestVersion() {
 		if (running() || this.answers.derive() != Derive.ALL || this.answers.questionnaire().asks(RequestVersion.KEY)) {

@@ -54,8 +54,8 @@ class AdvicePage {
 		model.addAttribute("fit", Fit.of(draft.assumptions().carried().get(FactsCode.PARAMETER), recommendation));
 		model.addAttribute("view", view);
 		// Evaluated on demand, because the wizard doesn't show the suggested changes.
-		Predicate<HaproxyAnswer.Flip> costly = (
-				flip) -> this.advisor.missed(flip.answers(), draft.assumptions().typed()) > recommendation.missed();
+		Predicate<HaproxyAnswer.Flip> costly = (flip) -> this.advisor.missed(
+				given.answers().inSameVersion(flip.answers()), draft.assumptions().typed()) > recommendation.missed();
 		model.addAttribute("costly", costly);
 		model.addAttribute("assumptions", draft.assumptions());
 		model.addAttribute("usualLink", GivenAnswers.link("/advice", given.carried()));

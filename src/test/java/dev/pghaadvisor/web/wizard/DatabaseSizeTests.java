@@ -57,6 +57,23 @@ class DatabaseSizeTests {
 			.contains("databaseSizeGb: " + gigabytes + "\n");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "version=2, small", "version=2&workload=medium, medium", "version=2&databaseSizeGb=900, large",
+			"derive=all, medium", "version=2&size=simple-3, medium" })
+	void onlyANewLabWithoutASizeIsSmall(String query, String size) {
+		assertThat(this.mvc.get().uri("/advice/raw/answers.yaml?criticality=lab&" + query)).bodyText()
+			.contains("workload: " + size);
+	}
+
+	@Test
+	void aLabsPagesSuggestTheSmallestSizeAndNoInstaller() {
+		assertThat(this.mvc.get().uri("/advisor?criticality=lab&derive=all")).bodyText()
+			.contains("Suggested: Under 50");
+		assertThat(this.mvc.get().uri("/advice?criticality=lab&derive=all")).bodyText()
+			.contains("100\u00a0GB for data", "follow its README")
+			.doesNotContain("ansible-playbook");
+	}
+
 	@Test
 	void anEmptyFieldIsNoSize() {
 		assertThat(this.mvc.get().uri("/advice?derive=all&databaseSizeGb=")).hasRedirectedUrl("/advice?derive=all");

@@ -3,6 +3,7 @@ package dev.pghaadvisor.web.wizard;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
@@ -86,7 +87,16 @@ class SafeDefaultsTests {
 			.rules()
 			.stream()
 			.filter((rule) -> rule.effects().stream().anyMatch(Effect::decides))
-			.flatMap((rule) -> rule.when().keySet().stream())).isNotEmpty().noneMatch(wizard::derives);
+			.flatMap((rule) -> rule.when().entrySet().stream())).isNotEmpty()
+			.noneMatch((condition) -> wizard.derives(condition.getKey())
+					&& suggestions(condition.getKey()).anyMatch(condition.getValue()::contains));
+	}
+
+	/** Every option that the wizard can choose for a question. */
+	private Stream<String> suggestions(String question) {
+		Prompt.Derivation way = this.advisor.questionnaire().prompt(question).derive().orElseThrow();
+		return Stream.concat(Stream.of(this.advisor.questionnaire().question(question).defaultOption()),
+				Stream.concat(way.options().values().stream(), way.cases().stream().map(Prompt.Case::then)));
 	}
 
 	@Test

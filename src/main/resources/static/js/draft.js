@@ -7,7 +7,7 @@
 (() => {
   const HANDOVER = /^#draft=(\w+),(\d+),(link|form|offer|resume),(.*)$/;
   // The server fits these fields to the answers, so undoing an offer leaves them alone.
-  const OF_ROWS = /^(hosts|standby)(\[|Suggested)|^hostRows$/;
+  const OF_ROWS = /^(unused\.)?(hosts|standby)(\[|Suggested)|^hostRows$/;
 
   // Only the pages that show a draft have this form.
   const page = document.querySelector('#draft');

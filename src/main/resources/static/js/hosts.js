@@ -11,6 +11,16 @@
     return new DOMParser().parseFromString(await answer.text(), 'text/html');
   };
 
+  // Without this script, the page can't know what the user types, so Share always offers both.
+  const offerAddresses = () => {
+    const choice = form.querySelector('#share-addresses');
+    const harmless = choice.dataset.harmless.split(' ');
+    const own = [...form.querySelectorAll('.entries :is([type=text], textarea, [name=vip])')].some(({ name, value }) => value.trim() && !harmless.includes(name));
+    choice.hidden = !own;
+    form.querySelector('#share-means').hidden = own;
+  };
+  ['input', 'updated', 'pageshow'].forEach((type) => addEventListener(type, offerAddresses));
+
   let pause;
   let drawn = 0;
   const draw = () => {

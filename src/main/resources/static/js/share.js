@@ -12,7 +12,7 @@ addEventListener('keydown', (event) => {
 });
 // The dialog can open below the edge of the screen.
 addEventListener('toggle', ({ target }) => {
-  if (target.matches('.next #sharing[open]')) {
+  if (target.matches('#sharing[open]')) {
     target.lastElementChild.scrollIntoView({ block: 'nearest' });
   }
 }, true);

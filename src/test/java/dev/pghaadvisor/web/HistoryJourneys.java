@@ -129,19 +129,54 @@ abstract class HistoryJourneys extends BrowserTest {
 	}
 
 	@Test
-	void everyWayOutOfAReportCarriesEverything() throws IOException {
+	void onlyARevisionCarriesAReportsHosts() throws IOException {
 		Tab tab = newTab();
 		Journey journey = new Journey(tab, "10.8.0.");
 		journey.type("purpose", "Shop");
 		tab.follow("#create");
 		String report = tab.evaluate("location.pathname");
-		for (List<String> way : List.of(List.of("[data-topic=sla] th button"), List.of("#details a", "[accesskey=q]"),
-				List.of("footer a[href^='/api']", "[accesskey=q]"), List.of(SEVERAL_HOSTS, "#undo"))) {
+		for (List<String> way : List.of(List.of("[data-topic=sla] th button"), List.of("#revise"),
+				List.of(SEVERAL_HOSTS, "#undo"))) {
 			tab.open("/advice?criticality=lab&derive=all");
 			tab.open(report);
 			way.forEach(tab::follow);
 			journey.check(way.toString());
 		}
+		for (List<String> detour : List.of(List.<String>of(), List.of("#details a"), List.of("footer a[href^='/api']"),
+				List.of("footer button"))) {
+			tab.open(report);
+			detour.forEach(tab::follow);
+			tab.follow("[accesskey=q]");
+			tab.toStep(3);
+			assertThat(tab.form().toString()).as(detour.toString()).doesNotContain("10.8.0.", "orders", "Shop");
+		}
+	}
+
+	@Test
+	void aRevisionFollowsItsAnswersAndKeepsUnusedAddresses() throws IOException {
+		Tab tab = newTab();
+		Journey journey = new Journey(tab, "10.9.0.");
+		tab.follow("#create");
+		tab.follow("#revise");
+		tab.click("#hosts-one");
+		tab.follow("[accesskey=r]");
+		assertThat(tab.texts("#unused b")).containsExactly("10.9.0.12, 10.9.0.13, 10.9.0.10/24");
+
+		for (String undo : List.of("history.back()", "document.querySelector('#undo').click()")) {
+			tab.follow("[data-offer][value*='hosts=']:not([value*='hosts=one'])");
+			assertThat(tab.zip("full").get("answers.yaml")).contains("10.9.0.12");
+			tab.go(undo);
+			assertThat(tab.zip("full").get("answers.yaml")).contains("size: simple-1", "10.9.0.41")
+				.doesNotContain("10.9.0.12", "10.9.0.13");
+		}
+
+		tab.toStep(3);
+		journey.type("database", "shop");
+		tab.go("location.reload()");
+		journey.answer("hosts", "five");
+		tab.toStep(2);
+		assertThat(tab.texts("#unused")).isEmpty();
+		journey.check("with enough hosts again");
 	}
 
 	@Test

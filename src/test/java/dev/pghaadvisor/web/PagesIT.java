@@ -64,6 +64,7 @@ class PagesIT extends BrowserTest {
 		pages.put("advice-cloud", at("/advice?network=aws&pooler=transaction&backups=s3&monitoring=prometheus")
 			.andThen(PagesIT::enterHosts));
 		pages.put("sharing", at("/advice/hosts?derive=all").andThen((page) -> unfold(page, "#sharing")));
+		pages.put("two-sites", at("/advice/hosts?sites=two&second-site=three&derive=all"));
 		pages.put("demo", at("/advice/demo?pooler=session"));
 		pages.put("advice-assumed", at("/advice?assume-mistake-minutes=240&availability=99.99"));
 		pages.put("advice-assumed-wrong", at("/advice?assume-crash=often&assume-disk-full-minutes=-1"));

@@ -103,6 +103,17 @@ class ReadingIT extends BrowserTest {
 	}
 
 	@Test
+	void theRequiredFieldsAndTheDownloadsFitOneScreen() {
+		Page page = open(desktop().setViewportSize(1440, 900));
+		page.navigate("/advice/hosts?derive=all");
+
+		assertThat(page.locator("[aria-required]:visible")).hasCount(5);
+		page.locator("[aria-required]:visible, .take > button")
+			.all()
+			.forEach((one) -> assertThat(one).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1)));
+	}
+
+	@Test
 	void theDownloadsStayInViewAndShowTheirCommands() {
 		Page page = withClipboard();
 		page.navigate("/advice/hosts?platform=debian-12&derive=all");

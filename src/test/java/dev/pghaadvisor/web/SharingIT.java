@@ -43,6 +43,23 @@ class SharingIT extends BrowserTest {
 	}
 
 	@Test
+	void ownAddressesAreOfferedOnceTypedAndExamplesNeedNoMore() {
+		Page page = open(desktop().setViewportSize(1366, 650));
+		page.navigate("/advice/hosts?derive=all");
+		page.fill("#databaseMemoryGb", "48");
+		page.click("#share");
+		assertThat(page.isVisible("#addresses-mine")).isFalse();
+
+		page.fill("#hosts-0-address", "10.8.0.11");
+		page.check("#addresses-examples");
+		assertThat(page.locator("#create").boundingBox().y).isGreaterThan(page.locator("#madeBy-hint").boundingBox().y);
+		page.fill("#purpose", "Shop");
+		shareFromHere(page);
+
+		assertThat(answers(page) + page.content()).contains("databaseMemoryGb: 48", "Shop").doesNotContain(PRIVATE);
+	}
+
+	@Test
 	void yourReportsHaveTheirPurposeTimeAndMachines() {
 		Page page = open(desktop());
 		for (String purpose : List.of("<b>Shop</b>", "Billing")) {

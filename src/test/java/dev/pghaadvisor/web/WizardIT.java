@@ -86,6 +86,7 @@ class WizardIT extends BrowserTest {
 
 		page.getByText("Show the recommendation").click();
 		enterHosts(page);
+		unfold(page, "#paste");
 		page.locator("#hostList").fill("vm1 10.8.0.11\nvm2 10.8.0.12\nvm3 10.8.0.13");
 		page.locator("#vip").fill("10.8.0.10");
 		page.locator("#backupHostAddress").fill("10.8.0.41");
@@ -230,7 +231,7 @@ class WizardIT extends BrowserTest {
 		page.navigate("/advice");
 		enterHosts(page);
 		page.reload();
-		assertThat(page.locator("#hostList").isVisible()).isTrue();
+		assertThat(page.locator("#paste").isVisible()).isTrue();
 		page.navigate("/rules#two-hosts-have-no-quorum");
 		page.reload();
 		assertThat(page.locator("#two-hosts-have-no-quorum").isVisible()).isTrue();

@@ -29,6 +29,10 @@ public record Draft(GivenAnswers given, HostTable table, AssumptionForm assumpti
 		errors = List.copyOf(errors);
 	}
 
+	public Draft withErrorsOf(Draft other) {
+		return new Draft(this.given, this.table, this.assumptions, this.recommendation, other.errors);
+	}
+
 	/** The entries that can go into a URL. */
 	public Map<String, String> parameters() {
 		Map<String, String> parameters = this.given.carried();
@@ -99,6 +103,26 @@ public record Draft(GivenAnswers given, HostTable table, AssumptionForm assumpti
 		chosen.keySet().removeIf((question) -> !answers.questionnaire().prompt(question).follows(answers));
 		return new GivenAnswers(answers.adjusted(chosen), this.given.built(), this.given.replaced(),
 				this.given.canonical());
+	}
+
+	/** The typed addresses that these answers have no place for. */
+	public List<String> unusedAddresses() {
+		ClusterPlan plan = this.recommendation.plan();
+		HostSheet sheet = this.table.sheet();
+		return (plan == null || sheet == null || this.given.running()) ? List.of()
+				: new UnusedHosts(sheet).addresses(plan.shape());
+	}
+
+	/**
+	 * Returns whether the user entered anything that a report with examples would
+	 * withhold.
+	 */
+	public boolean hasPrivateEntries() {
+		Map<String, String> own = ownFields();
+		own.keySet().removeAll(TypedCoverPage.FIELDS);
+		own.remove("addresses");
+		own.values().removeIf(String::isBlank);
+		return !own.equals(EnteredFields.anonymous(own));
 	}
 
 	/** The hosts as the form shows them. */

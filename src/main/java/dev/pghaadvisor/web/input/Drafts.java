@@ -89,6 +89,26 @@ public class Drafts {
 		return read(given, given.asked(), typed);
 	}
 
+	/**
+	 * A report with example addresses needs none of the user's, so those can be
+	 * incomplete or wrong.
+	 */
+	public Draft withoutAddresses(Draft draft) {
+		HostSheet sheet = draft.table().sheet();
+		if (sheet == null || draft.isReady() || HostTable.isEdited(sheet.typed())) {
+			return draft;
+		}
+		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>();
+		typed.setAll(draft.fields());
+		typed.remove(KeptChoice.FIELD);
+		Map<String, String> blanked = EnteredFields.anonymous(new EnteredFields(sheet).all());
+		blanked.keySet().removeAll(TypedCoverPage.FIELDS);
+		// These settings can change a verdict, and the store drops the private ones.
+		blanked.remove(InventoryFields.POSTGRESQL_SETTINGS.id());
+		typed.setAll(blanked);
+		return read(draft.given(), draft.given().asked(), typed);
+	}
+
 	private MultiValueMap<String, String> withOtherAnswers(MultiValueMap<String, String> form) {
 		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>(form);
 		Optional.ofNullable(form.getFirst(INSTEAD)).flatMap(GivenAnswers::parameters).ifPresent((other) -> {
@@ -146,7 +166,7 @@ public class Drafts {
 					EtcdEndpoint.EXAMPLES.stream().map(Object::toString).toList());
 		}
 		StatedSize.in(given.built()).ifPresent((size) -> inventory.put(StatedSize.FIELD, size));
-		if (table.sheet() != null) {
+		if (table.sheet() != null && !table.sheet().second().rows().isEmpty()) {
 			inventory.putAll(table.sheet().exampleStandby());
 		}
 		try {

@@ -1,5 +1,7 @@
 package dev.pghaadvisor.web.input;
 
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -8,7 +10,6 @@ import java.util.stream.Collectors;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
-import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.network.EtcdEndpoint;
 
 /**
@@ -34,26 +35,12 @@ record EnteredFields(HostSheet sheet) {
 			fields.put(KeptChoice.FIELD, "");
 		}
 		fields.put(HostSheet.ROWS, "yes");
-		addRows(this.sheet.first(), fields);
-		addRows(this.sheet.second(), fields);
-		return fields;
-	}
-
-	private static void addRows(SiteRows site, Map<String, String> fields) {
-		fields.put(site.prefix() + "Suggested", site.suggested());
-		for (int index = 0; index < site.rows().size(); index++) {
-			HostRow row = site.rows().get(index);
-			String prefix = site.name(index) + ".";
-			// Even an empty name marks a row.
-			fields.put(prefix + "name", "");
-			row.values()
-				.keySet()
-				.stream()
-				.filter(row::has)
-				.sorted()
-				.forEach((id) -> fields.put(prefix + id, row.value(id)));
-			fields.put(prefix + StatedRoles.FIELD, String.join(", ", row.roleIds()));
+		for (SiteRows site : List.of(this.sheet.first(), this.sheet.second())) {
+			fields.put(site.prefix() + "Suggested", site.suggested());
+			fields.putAll(site.fields());
 		}
+		fields.putAll(new UnusedHosts(this.sheet).fields());
+		return fields;
 	}
 
 	/**
@@ -69,11 +56,16 @@ record EnteredFields(HostSheet sheet) {
 					&& !(field == InventoryFields.BACKUP_HOST_NAME && plan.shape().backupsOnWitness()))
 			.forEach((field) -> fields.remove(field.id()));
 		fields.keySet().removeIf((name) -> this.sheet.sites().size() == 1 && name.startsWith(SiteRows.SECOND + "["));
-		if (!withAddresses) {
-			// An empty name would mean "None".
-			fields.remove(KeptChoice.FIELD);
-			fields.replaceAll(EnteredFields::anonymous);
-		}
+		fields.keySet().removeIf((name) -> name.startsWith(UnusedHosts.PREFIX));
+		return withAddresses ? fields : anonymous(fields);
+	}
+
+	/** Blanks every name and address, but keeps the layout. */
+	static Map<String, String> anonymous(Map<String, String> entered) {
+		Map<String, String> fields = new LinkedHashMap<>(entered);
+		// An empty name would mean "None".
+		fields.remove(KeptChoice.FIELD);
+		fields.replaceAll(EnteredFields::anonymous);
 		return fields;
 	}
 

@@ -98,17 +98,23 @@ public record HostSheet(MultiValueMap<String, String> typed, SiteRows first, Sit
 	 * for.
 	 */
 	HostSheet withStandbyOf(ClusterPlan plan) {
-		if (!OtherSite.isWanted(plan) || !OtherSite.isPossible(plan.shape())) {
+		List<Set<Role>> roles = standbyRoles(plan);
+		if (roles.isEmpty()) {
 			return new HostSheet(this.typed, this.first, this.second.with(List.of()));
 		}
-		SiteRows rows = this.second
-			.following(plan.advice().settings().value(StandbySize.CHOICE).beside(plan.shape().nodes()).roles());
+		SiteRows rows = this.second.following(roles);
 		List<HostRow> listed = listed(plan.shape());
 		if (!listed.isEmpty()) {
 			this.typed.remove(InventoryFields.STANDBY_HOSTS.id());
 		}
 		return new HostSheet(this.typed, this.first,
 				(listed.isEmpty() ? rows : rows.with(listed)).withBackupRow(plan.shape().addOns().backupHost()));
+	}
+
+	/** Returns no roles if the answers call for no standby. */
+	static List<Set<Role>> standbyRoles(ClusterPlan plan) {
+		return (OtherSite.isWanted(plan) && OtherSite.isPossible(plan.shape()))
+				? plan.advice().settings().value(StandbySize.CHOICE).beside(plan.shape().nodes()).roles() : List.of();
 	}
 
 	private List<HostRow> listed(Shape shape) {

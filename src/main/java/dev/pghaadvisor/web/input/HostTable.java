@@ -111,9 +111,7 @@ public record HostTable(MultiValueMap<String, String> fields, List<String> notes
 	private static HostTable ofRows(MultiValueMap<String, String> typed, ClusterPlan advised,
 			Function<Map<String, Object>, @Nullable ClusterPlan> planner) {
 		HostSheet shown = HostSheet.read(typed);
-		HostSheet sheet = new HostSheet(shown.typed(), shown.first().following(advised.shape().nodes().roles()),
-				shown.second())
-			.withStandbyOf(advised);
+		HostSheet sheet = new UnusedHosts(shown).fittedTo(advised);
 		List<String> notes = new ArrayList<>();
 		List<InputError> questions = new ArrayList<>();
 		boolean unseen = StringUtils.hasText(typed.getFirst(InventoryFields.STANDBY_HOSTS.id()));
@@ -208,10 +206,18 @@ public record HostTable(MultiValueMap<String, String> fields, List<String> notes
 		return fields;
 	}
 
+	/** Returns whether another page sent the rows of the hosts form, as hidden fields. */
+	public static boolean isPassedOn(MultiValueMap<String, String> typed) {
+		return typed.containsKey(HostSheet.ROWS) && !typed.containsKey(CONFIRM) && !isEdited(typed);
+	}
+
+	static boolean isEdited(MultiValueMap<String, String> typed) {
+		return typed.containsKey(SHOW) || typed.containsKey(HostSheet.EDIT);
+	}
+
 	/** Returns whether the user must see the table before a report is created. */
 	public boolean needsLook() {
-		return !this.questions.isEmpty() || this.fields.containsKey(SHOW) || this.fields.containsKey(HostSheet.EDIT)
-				|| this.converted && this.fields.containsKey(CONFIRM);
+		return !this.questions.isEmpty() || isEdited(this.fields) || this.converted && this.fields.containsKey(CONFIRM);
 	}
 
 }

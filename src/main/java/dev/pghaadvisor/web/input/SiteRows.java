@@ -1,9 +1,13 @@
 package dev.pghaadvisor.web.input;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -71,6 +75,63 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 			.toList();
 		boolean follows = isSuggested() && old.stream().skip(roles.size()).allMatch(HostRow::isBlank);
 		return new SiteRows(this.prefix, follows ? withMembers(laid).rows : this.rows, with(laid).layout());
+	}
+
+	/**
+	 * Lays out these roles, unless the user chose others. A host keeps its job if the new
+	 * layout has it.
+	 * @param spare supplies the missing rows, and receives those that are left over
+	 */
+	SiteRows filling(List<Set<Role>> roles, List<HostRow> spare) {
+		if (!isSuggested()) {
+			return following(roles);
+		}
+		spare.addAll(0, members());
+		List<Optional<HostRow>> sameJob = new ArrayList<>();
+		for (Set<Role> wanted : roles) {
+			sameJob.add(take(spare, (row) -> job(row.roles()).equals(job(wanted))));
+		}
+		List<HostRow> laid = new ArrayList<>();
+		for (Set<Role> wanted : roles) {
+			Optional<HostRow> host = sameJob.get(laid.size())
+				.or(() -> take(spare, (row) -> !row.isBackup() && !row.isBlank()));
+			laid.add(host.orElse(HostRow.empty(wanted)).with(wanted));
+		}
+		return new SiteRows(this.prefix, withMembers(laid).rows, with(laid).layout());
+	}
+
+	private static Optional<Role> job(Set<Role> roles) {
+		return Stream.of(Role.POSTGRESQL, Role.HAPROXY, Role.ETCD).filter(roles::contains).findFirst();
+	}
+
+	private static Optional<HostRow> take(List<HostRow> rows, Predicate<HostRow> fits) {
+		Optional<HostRow> first = rows.stream().filter(fits).findFirst();
+		first.ifPresent(rows::remove);
+		return first;
+	}
+
+	boolean hasAddressOf(HostRow other) {
+		return other.has("address")
+				&& this.rows.stream().anyMatch((row) -> row.value("address").equals(other.value("address")));
+	}
+
+	/** The rows as form fields. */
+	Map<String, String> fields() {
+		Map<String, String> fields = new LinkedHashMap<>();
+		for (int index = 0; index < this.rows.size(); index++) {
+			HostRow row = this.rows.get(index);
+			String start = name(index) + ".";
+			// Even an empty name marks a row.
+			fields.put(start + "name", "");
+			row.values()
+				.keySet()
+				.stream()
+				.filter(row::has)
+				.sorted()
+				.forEach((id) -> fields.put(start + id, row.value(id)));
+			fields.put(start + StatedRoles.FIELD, String.join(", ", row.roleIds()));
+		}
+		return fields;
 	}
 
 	private SiteRows withMembers(List<HostRow> members) {

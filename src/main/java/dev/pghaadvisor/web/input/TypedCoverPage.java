@@ -19,13 +19,14 @@ public final class TypedCoverPage {
 
 	private static final String PURPOSE = "purpose";
 
+	static final List<String> FIELDS = List.of(MADE_FOR, MADE_BY, PURPOSE);
+
 	private TypedCoverPage() {
 	}
 
 	/** Lists the errors in the fields, if any. */
 	public static List<InputError> errors(MultiValueMap<String, String> typed) {
-		return List.of(MADE_FOR, MADE_BY, PURPOSE)
-			.stream()
+		return FIELDS.stream()
 			.filter((name) -> !CoverPage.fits(value(typed, name)))
 			.map((name) -> new InputError(name, "This is too long",
 					List.of("up to " + CoverPage.LONGEST + " characters")))

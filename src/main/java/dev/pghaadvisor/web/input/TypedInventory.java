@@ -41,7 +41,7 @@ public final class TypedInventory {
 
 	private static final List<String> BESIDE_FIELDS = List.of(PastedHosts.FIELD, "madeFor", "madeBy", "purpose",
 			"addresses", HostSheet.ROWS, HostSheet.LATER, "hostsSuggested", "standbySuggested", "sshUser", "sshPort",
-			KeptChoice.SHOWN);
+			KeptChoice.SHOWN, UnusedHosts.BACKUPS);
 
 	private TypedInventory() {
 	}
@@ -153,9 +153,7 @@ public final class TypedInventory {
 	public static Map<String, String> kept(MultiValueMap<String, String> typed) {
 		Map<String, String> kept = new LinkedHashMap<>(typed.toSingleValueMap());
 		kept.keySet()
-			.removeIf((name) -> Built.FIELDS.contains(name) || name.equals(StatedSize.FIELD)
-					|| !(FIELDS.contains(name) || BESIDE_FIELDS.contains(name)
-							|| isHostField(name.replaceFirst("^" + SiteRows.SECOND, SiteRows.FIRST))));
+			.removeIf((name) -> Built.FIELDS.contains(name) || name.equals(StatedSize.FIELD) || !isOfHostsStep(name));
 		kept.replaceAll((name, value) -> name.endsWith(StatedRoles.FIELD) ? ticked(name, typed) : value);
 		// The wizard shows today's advice, so the hosts must not bring back an earlier
 		// design.
@@ -163,6 +161,12 @@ public final class TypedInventory {
 			kept.put(Built.DESIGN, Built.RECOMMENDED);
 		}
 		return kept;
+	}
+
+	private static boolean isOfHostsStep(String field) {
+		String name = field.startsWith(UnusedHosts.PREFIX) ? field.substring(UnusedHosts.PREFIX.length()) : field;
+		return FIELDS.contains(name) || BESIDE_FIELDS.contains(name)
+				|| isHostField(name.replaceFirst("^" + SiteRows.SECOND, SiteRows.FIRST));
 	}
 
 	/** Returns a notice for each unknown field, up to five. */

@@ -44,6 +44,8 @@ class ReportFormController {
 
 	private static final String REAL_ADDRESSES = "with";
 
+	private static final String EXAMPLE_ADDRESSES = "example";
+
 	private final Drafts drafts;
 
 	private final Reports reports;
@@ -70,12 +72,14 @@ class ReportFormController {
 		// Back can only show a submitted form again if the browser may keep it.
 		response.setHeader(HttpHeaders.CACHE_CONTROL, "no-cache, private");
 		Draft draft = this.drafts.toStore(form);
-		if (!draft.isReady()) {
-			return this.page.refuse(draft, model, response);
+		Draft shared = EXAMPLE_ADDRESSES.equals(form.getFirst("addresses")) ? this.drafts.withoutAddresses(draft)
+				: draft;
+		if (!shared.isReady()) {
+			return this.page.refuse(draft.withErrorsOf(shared), model, response);
 		}
 		Created created;
 		try {
-			created = createOnce(draft, form);
+			created = createOnce(shared, form);
 		}
 		catch (StoreFullException ex) {
 			response.setStatus(HttpStatus.INSUFFICIENT_STORAGE.value());

@@ -15,6 +15,7 @@ import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.text.Messages;
 import dev.pghaadvisor.web.hosts.PastedHosts;
 import dev.pghaadvisor.web.input.FormField;
 import dev.pghaadvisor.web.input.TypedInventory;
@@ -72,7 +73,8 @@ final class FormReader {
 
 	FormField field(String name, InventoryField<?> field, String value, String sample) {
 		boolean required = REQUIRED.containsKey(name) || field == InventoryFields.HOST_ADDRESS
-				|| field == InventoryFields.KEPT_HOST;
+				|| field == InventoryFields.KEPT_HOST
+				|| field == InventoryFields.ETCD_ENDPOINTS && this.plan.shape().hasExistingEtcd();
 		boolean missing = required && value.isBlank();
 		String error = take(name).stream()
 			.filter((one) -> !missing || this.urgent.test(one))
@@ -134,6 +136,10 @@ final class FormReader {
 	}
 
 	private static String sentence(InputError error, boolean empty) {
+		if (error.field().equals(InventoryFields.KEPT_HOST.id()) && !error.valid().isEmpty()) {
+			// The form has radio buttons, so there is nothing to enter.
+			return error.message() + ". " + Messages.text("field.kept-host.choose");
+		}
 		Matcher line = LINE.matcher(error.field());
 		String where = line.matches() ? "Line " + (Integer.parseInt(line.group(1)) + 1) + ": " : "";
 		String enter = String.join(", ", error.valid());

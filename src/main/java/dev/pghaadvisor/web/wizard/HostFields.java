@@ -46,21 +46,22 @@ record HostFields(String name, Message legend, String site, List<FormField> main
 		HostSheet.SHARED.stream()
 			.filter((field) -> row.value(field.id()).isBlank())
 			.forEach((field) -> reader.move(prefix + field.id(), (error) -> field.id()));
-		List<FormField> main = new ArrayList<>(List.of(input.apply(InventoryFields.HOST_NAME, site.hostName(index)),
-				input.apply(InventoryFields.HOST_ADDRESS, site.exampleAddress(index))));
+		List<FormField> main = List.of(input.apply(InventoryFields.HOST_NAME, site.hostName(index)),
+				input.apply(InventoryFields.HOST_ADDRESS, site.exampleAddress(index)));
+		List<FormField> more = new ArrayList<>();
 		String place = "";
 		if (plan.shape().placement() == Placement.THREE_SITES) {
 			String usual = (index < plan.hosts().size()) ? String.valueOf(plan.shape().slots().get(index).site()) : "";
-			main.add(input.apply(InventoryFields.HOST_SITE, usual));
+			more.add(input.apply(InventoryFields.HOST_SITE, usual));
 			place = row.value("site").isBlank() ? usual : Printable.of(row.value("site").strip());
 		}
-		List<FormField> more = Stream
+		Stream
 			.of(InventoryFields.HOST_SSH_ADDRESS, InventoryFields.HOST_SSH_USER, InventoryFields.HOST_SSH_PORT,
 					InventoryFields.HOST_INTERFACE)
 			.filter((field) -> field != InventoryFields.HOST_INTERFACE
 					|| plan.shape().entry() == ClientAccess.KEEPALIVED && !row.isBackup())
 			.map((field) -> input.apply(field, ""))
-			.toList();
+			.forEach(more::add);
 		String kind = (site.members().size() == 1 && !row.isBackup()) ? "server" : site.kind(row);
 		return new HostFields(site.name(index), Message.of("row." + site.prefix() + "." + kind, index + 1), place, main,
 				row.isBackup() ? null : reader.field(prefix + StatedRoles.FIELD, "Roles", ""), row.roleIds(), more);
@@ -87,11 +88,12 @@ record HostFields(String name, Message legend, String site, List<FormField> main
 
 	/**
 	 * Returns whether the folded inputs have an error or a typed value, which must be
-	 * seen.
+	 * seen. A heading already shows the site.
 	 */
 	public boolean unfolded() {
-		return this.roles != null && !this.roles.error().isEmpty()
-				|| this.more.stream().anyMatch((field) -> !(field.value() + field.error()).isEmpty());
+		return this.roles != null && !this.roles.error().isEmpty() || this.more.stream()
+			.anyMatch(
+					(field) -> !field.error().isEmpty() || !field.value().isEmpty() && !field.name().endsWith(".site"));
 	}
 
 }

@@ -28,6 +28,7 @@ import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.HostRow;
 import dev.pghaadvisor.web.input.HostSheet;
 import dev.pghaadvisor.web.input.KeptChoice;
+import dev.pghaadvisor.web.input.UnusedHosts;
 
 import org.springframework.util.MultiValueMap;
 
@@ -159,11 +160,11 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	}
 
 	/**
-	 * What the user typed for a VIP that these answers have no use for. The form keeps it
-	 * for when the answers change back.
+	 * What the user typed for hosts or a VIP that these answers have no use for. The form
+	 * keeps it for when the answers change back.
 	 */
 	private static Map<String, String> unused(ClusterPlan plan, HostSheet sheet, List<InputError> errors) {
-		Map<String, String> unused = new LinkedHashMap<>();
+		Map<String, String> unused = new UnusedHosts(sheet).fields();
 		List<InventoryField<?>> fields = new ArrayList<>(
 				List.of(InventoryFields.VIP, InventoryFields.INTERFACE, InventoryFields.VIRTUAL_ROUTER_ID));
 		if (sheet.second().members().size() > 1) {

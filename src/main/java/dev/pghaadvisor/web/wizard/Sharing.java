@@ -2,7 +2,10 @@ package dev.pghaadvisor.web.wizard;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
+import dev.pghaadvisor.plan.inventory.InventoryField;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.web.input.FormField;
 
@@ -24,6 +27,15 @@ record Sharing(MultiValueMap<String, String> typed) {
 	 */
 	public boolean withheld() {
 		return "example".equals(this.typed.getFirst(ADDRESSES));
+	}
+
+	/** The inputs that a report with example addresses keeps, for hosts.js. */
+	public String harmless() {
+		return InventoryFields.ofCluster()
+			.stream()
+			.filter(InventoryField::isHarmless)
+			.map(InventoryField::id)
+			.collect(Collectors.joining(" "));
 	}
 
 	/** Returns whether the dialog has an input of this name. */

@@ -12,6 +12,7 @@ import dev.pghaadvisor.web.input.CarriedOver;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.GivenAnswers;
+import dev.pghaadvisor.web.input.HostTable;
 import jakarta.servlet.http.HttpServletResponse;
 
 import org.springframework.http.HttpHeaders;
@@ -78,7 +79,8 @@ class WizardController {
 	}
 
 	/**
-	 * Shows the recommendation for typed hosts, unless their form needs attention.
+	 * Shows the recommendation for typed hosts. Only the hosts form itself can hold the
+	 * user back.
 	 */
 	@PostMapping(path = ROUTE, consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
 	String adviceAgain(@RequestParam MultiValueMap<String, String> typed, Model model, HttpServletResponse response) {
@@ -90,7 +92,7 @@ class WizardController {
 			model.addAttribute("undo", before.fields());
 		});
 		boolean resumed = typed.containsKey(Resume.FIELD);
-		if (!resumed && this.hosts.needsLook(draft)) {
+		if (!resumed && !HostTable.isPassedOn(typed) && this.hosts.needsLook(draft)) {
 			return this.hosts.show(draft, model);
 		}
 		if ((resumed || typed.containsKey(TO_LINK)) && draft.fitsInLink() && draft.isReady()) {

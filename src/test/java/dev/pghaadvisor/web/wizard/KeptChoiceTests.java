@@ -65,6 +65,17 @@ class KeptChoiceTests {
 			.contains("In total: 3 machines", "name=\"keptHost\" value=\"\"");
 	}
 
+	@Test
+	void aServerThatCannotStayOnlyHoldsBackTheFiles() {
+		String edits = "&keptHost=pg2&existing-data=other";
+
+		assertThat(post("/advice", edits)).bodyText().contains("id=\"verdict\"", "id=\"incomplete\"");
+		assertThat(post(ZIP, edits)).hasStatus(400)
+			.bodyText()
+			.contains("No server can stay", "select None")
+			.doesNotContain("Enter no host");
+	}
+
 	private Map<String, String> files(String edits) throws IOException {
 		return Forms.unzipped(post(ZIP, edits).getResponse().getContentAsByteArray());
 	}

@@ -46,12 +46,21 @@ public record Consequence(List<ChangedAnswer> answers, Message effect) {
 		for (Answer answer : now.all()) {
 			String before = label(then, answer.question().id());
 			String after = label(now, answer.question().id());
-			Prompt prompt = now.questionnaire().prompt(answer.question().id());
-			if (!before.equals(after) && !(prompt.follows(then) && prompt.follows(now))) {
+			if (!before.equals(after)
+					&& !(isSuggested(then, answer.question().id()) && isSuggested(now, answer.question().id()))) {
 				changed.add(new ChangedAnswer(answer.question().text(), before, after));
 			}
 		}
 		return changed;
+	}
+
+	/**
+	 * The range of a typed size is the user's choice, although the question stays open.
+	 */
+	private static boolean isSuggested(Answers answers, String question) {
+		Prompt prompt = answers.questionnaire().prompt(question);
+		boolean typedSize = question.equals(DatabaseSize.CHOICE.id()) && !answers.is(question, prompt.derived(answers));
+		return prompt.follows(answers) && !typedSize;
 	}
 
 	/** Quotes what the user chose, even if the advisor built on another option. */

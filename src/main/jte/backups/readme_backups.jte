@@ -94,9 +94,9 @@ Upgrade pgBackRest on all hosts together, because the versions must match. The p
 
 ### Move the backups
 
-A new host starts with an empty repository, which ends all earlier restore points. To keep them, run `systemctl stop pgbackrest pg-ha-backup.timer` on the old host. Then move its disk or copy `/var/lib/pgbackrest` to the new host, before you run the playbook. The files must belong to `postgres`. The leader queues its WAL meanwhile.
+A new host starts with an empty repository, which ends all earlier restore points. To keep them, run `systemctl stop pgbackrest pg-ha-backup.timer` on the old host. Then move its disk or copy `/var/lib/pgbackrest` to the new host, before you run the playbook. The files must belong to `postgres`. The leader queues its WAL meanwhile. The lab hasn't tested this order.
 
-If you have already moved, the old files still work with `secrets/backup-passphrase`. To restore from them, stop the same two units on the new host, put its folder aside, copy the old one into its place, and start them again. The lab hasn't tested these steps.
+If you have already moved, the old files still work with `secrets/backup-passphrase`. To restore from them, stop the same two units on the new host, put its folder aside, copy the old one into its place, give it to `postgres`, and start them again. The old files lack the WAL since the move, so then run `pg-ha-backup full` there.
 @else
 To change the access key, replace the two files in `secrets/`, then run `prepare.sh` and `site.yml`.
 @endif

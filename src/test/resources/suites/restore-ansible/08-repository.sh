@@ -18,3 +18,4 @@ ssh "$(address backup1)" 'tar -xC /var/lib/pgbackrest' <~/moved.tar
 on backup1 'chown -R postgres: /var/lib/pgbackrest && systemctl start pgbackrest pg-ha-backup.timer'
 says 'app.public.commits: [1-9]' play rehearse.yml -e to="$before"
 echo "= moved backups: restored a time from before the move, and site.yml ran without the hosts' record"
+on backup1 'pg-ha-backup full && pg-ha-backup status'

@@ -71,7 +71,7 @@ class SharingIT extends BrowserTest {
 		}
 		page.navigate("/");
 
-		assertThat(page.innerText("#seen ul")).containsSubsequence("Billing", "3 database hosts", "<b>Shop</b>")
+		assertThat(page.innerText("#seen ul:visible")).containsSubsequence("Billing", "3 database hosts", "<b>Shop</b>")
 			.containsPattern("\\d:\\d\\d:\\d\\d");
 	}
 

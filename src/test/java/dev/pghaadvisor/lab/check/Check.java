@@ -162,12 +162,12 @@ enum Check {
 			"def broken(:\n"),
 
 	/** Compiles the program and prints its usage. */
-	RESHAPE("plays/(?!status_(clients|election)).*\\.py",
+	RESHAPE("plays/(?!status_(clients|election|facts|failover|settings|storage)).*\\.py",
 			"python3 -W error \"$1\" 2>&1 | grep -q \"^$(basename \"$1\") [A-Z]\"", "def broken(:\n"),
 
 	/** Python files that are only imported. */
-	CALLBACK("(callback_plugins/.*|plays/status_(clients|election))\\.py", "python3 -W error -m ast \"$1\" >/dev/null",
-			"def broken(:\n"),
+	CALLBACK("(callback_plugins/.*|plays/status_(clients|election|facts|failover|settings|storage))\\.py",
+			"python3 -W error -m ast \"$1\" >/dev/null", "def broken(:\n"),
 
 	/** Compiles the script with warnings enabled and prints its usage. */
 	WRITER("writer\\.py",

@@ -30,7 +30,7 @@
   when: { failover-errors: [not-tolerated] }
   then: { require: full }
   lead: A broken connection is an incident for you, so a failure shouldn't leave your applications hanging.
-  because: A broken connection is an incident for you, so applications should learn of a failure quickly. No design keeps connections alive during a failover, so they must still retry.
+  because: HAProxy can't keep a connection alive, but it can tell your applications sooner that the leader is gone.
   sources: [article, designs]
 # --- the simple design is enough ---
 - id: drivers-need-no-router
@@ -62,7 +62,7 @@
   when: { availability: ["99.95", "99.99", "99.999"] }
   then: { favour: { design: full, weight: 9 } }
   lead: You have promised high availability, so a failure shouldn't leave your applications hanging.
-  because: A strict SLA favours HAProxy, so that applications don't wait for a timeout. That is the source article's judgement, and our availability estimate hardly differs between the designs.
+  because: A strict SLA favours HAProxy, so that applications don't wait for a timeout. Our availability estimate doesn't count that wait, so it hardly differs between the designs.
   sources: [article, judgement]
 - id: revenue-favours-full
   when: { criticality: [revenue] }

@@ -22,11 +22,11 @@ questions:
     later: upgrade
     helps: [{ with: [replication, rto], options: [pgdg], cost: 6 }]
     text: Where should the PostgreSQL packages come from?
-    why: PGDG has every supported PostgreSQL version and the latest Patroni.
+    why: The PostgreSQL project's repository (PGDG) has every supported PostgreSQL version and the latest Patroni.
     options:
       - { id: distribution, label: Distribution if possible, meaning: "We only use the PostgreSQL project's repository (PGDG) if your distribution lacks suitable packages." }
-      - { id: pgdg, label: PGDG, meaning: "The playbook adds apt.postgresql.org and its signing key." }
-      - { id: mirror, label: Your PGDG mirror, meaning: "Your hosts already use a mirror and need no internet access." }
+      - { id: pgdg, label: PostgreSQL project, meaning: "The playbook adds apt.postgresql.org and its signing key." }
+      - { id: mirror, label: Your own mirror, meaning: "Your hosts already use a mirror of the PostgreSQL project's repository, and need no internet access." }
     default: distribution
     not-sure: { option: distribution, because: "Your hosts already trust their distribution's packages." }
 settings:
@@ -38,7 +38,7 @@ settings:
   - setting: package-source
     values: [distribution, pgdg, mirror]
     default: distribution
-    because: PGDG is only used if your distribution lacks suitable packages.
+    because: The PostgreSQL project's repository is only used if your distribution lacks suitable packages.
     sources: [judgement]
 rules:
   - id: postgresql-15-was-chosen

@@ -23,16 +23,19 @@
   because: Load balancers differ in their health checks and in how they treat open sessions. We haven't tested any external load balancers.
   sources: [patroni-rest-api, judgement]
 - id: routed-five-hosts-share-no-address
+  repeats: drivers
   when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], hosts: [five], host-failures: [two], sites: [one, two, distant] }
   then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "Point one DNS name at all the addresses. If a driver only tries one address, run HAProxy on that application's host. If all your drivers accept a host list, answer “Several hosts” and skip HAProxy." } }
   because: A shared IP address would tie the cluster to one subnet. libpq tries every address that a DNS name resolves to, but not every driver does.
   sources: [libpq]
 - id: routed-pairs-share-no-address
+  repeats: drivers
   when: { network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], hosts: [two-and-witness], sites: [one, two, distant] }
   then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "Point one DNS name at all the addresses. If a driver only tries one address, run HAProxy on that application's host. If all your drivers accept a host list, answer “Several hosts” and skip HAProxy." } }
   because: A shared IP address would tie the cluster to one subnet. libpq tries every address that a DNS name resolves to, but not every driver does.
   sources: [libpq]
 - id: routed-sites-share-no-address
+  repeats: drivers
   when: { failover: [automatic], network: [routed], load-balancer: [none, unknown], drivers: [single-host, unknown], sites: [three, two-and-witness] }
   then: { suggest: { message: "Applications need the addresses of all HAProxy hosts.", change: "Point one DNS name at all the addresses. If a driver only tries one address, run HAProxy on that application's host. If all your drivers accept a host list, answer “Several hosts” and skip HAProxy." } }
   because: A shared IP address would tie the cluster to one subnet. libpq tries every address that a DNS name resolves to, but not every driver does.
@@ -113,6 +116,7 @@
   because: You can lose any site as long as the remaining sites have an etcd majority and a copy of the data. The bundle can't check which site a host is in.
   sources: [patroni-multi-dc, etcd-faq]
 - id: zero-loss-ends-at-the-region
+  repeats: rpo
   loses-commits: true
   when: { failover: [automatic], sites: [distant], rpo: [zero] }
   then: { warn: { message: "If the whole region fails, you can lose the latest commits.", change: "To survive a site failure without data loss, use three sites that are less than 10 ms apart.", harm: serious } }
@@ -145,11 +149,12 @@
   because: Three virtual machines on one hypervisor are one failure domain. If that hypervisor fails, you lose the quorum and every copy of the data. Neither design survives such a failure.
   sources: [judgement]
 - id: unknown-hardware-may-be-shared
-  when: { failover: [automatic], failure-domains: [unknown] }
+  when: { failover: [automatic], failure-domains: [unknown], sites: [one, two, distant] }
   then: { warn: { message: "If your hosts share hardware, one failure can stop the whole cluster.", change: "Find out where your hosts run, and keep them apart with anti-affinity rules.", harm: serious, fix: { failure-domains: separate } } }
   because: Virtual machines get moved, and three of them can end up on one hypervisor without anyone noticing.
   sources: [judgement]
 - id: clients-have-to-retry
+  repeats: failover-errors
   when: { failover: [automatic], failover-errors: [not-tolerated] }
   then: { warn: { message: "No design prevents broken connections during a failover.", change: "Make your application reconnect and retry the transaction, and test that with a failover." } }
   because: A session is a process on the leader, so no proxy can keep it alive when the leader fails.
@@ -198,6 +203,7 @@
   because: Commits don't wait while no replica is connected. On a new leader, they might only wait once a running checkpoint has finished.
   sources: [patroni-replication]
 - id: zero-loss-ends-at-the-site
+  repeats: rpo
   loses-commits: true
   when: { failover: [automatic], sites: [two], rpo: [zero], hosts: [two-and-witness, three, five, eight-or-more] }
   then: { warn: { message: "If the leading site fails, you can lose the latest commits.", change: "Add a small witness at a third site.", harm: serious, fix: { sites: two-and-witness } } }
@@ -373,18 +379,21 @@
   because: An hour of downtime costs you little, and no one is available to maintain a cluster.
   sources: [postgresql-warm-standby, judgement]
 - id: two-servers-need-a-witness
+  repeats: rto
   only-with-playbooks: true
   when: { design: [simple], failover: [manual], hosts: [two], etcd: [none], sites: [one, two, two-and-witness, three], criticality: [revenue, mission-critical], rto: [60s, 45s, 30s] }
   then: { suggest: { message: "Add a small witness as the third host.", change: "Any small machine on separate hardware will do. Then choose “Two plus witness”. Without a witness, someone has to run promote.yml after a failure.", fix: { hosts: two-and-witness } } }
   because: Downtime costs you money, and a manual failover would exceed your outage limit.
   sources: [etcd-faq, judgement]
 - id: two-servers-promote-manually
+  repeats: rto
   only-with-playbooks: true
   when: { design: [simple], failover: [manual], hosts: [two], etcd: [none] }
   then: { suggest: { message: "If the first server fails, you promote the second by hand.", change: "Make sure that the first server is off, then run promote.yml as described in STANDBY.md. The latest commits can be lost. For automatic failover later, plan a cluster with three hosts and import the data." } }
   because: With only two servers, neither can tell a failed peer from a broken link, so a person has to decide when to fail over.
   sources: [postgresql-warm-standby]
 - id: one-server-has-no-failover
+  repeats: rto
   when: { design: [simple], failover: [manual], hosts: [one] }
   then: { suggest: { message: "If the server fails, the database is down until you repair or restore it.", change: "Let your hypervisor restart the machine, and test a restore. For automatic failover later, plan a cluster with three hosts and import the data." } }
   because: Patroni restarts PostgreSQL after a crash or a reboot, but it can't replace the server.
@@ -396,16 +405,19 @@
   because: Applications connect to one server, which handles all reads and writes.
   sources: [judgement]
 - id: one-member-has-no-reporting-replica
+  repeats: reporting
   when: { design: [simple], failover: [manual], reporting: [replica] }
   then: { warn: { message: "These files have no reporting replica.", change: "Use three hosts to give long reports their own replica.", fix: { hosts: three } } }
   because: Applications connect to one server, which handles all reads and writes.
   sources: [judgement]
 - id: one-member-has-no-proxy
+  repeats: routing
   when: { design: [simple], failover: [manual], routing: [advanced] }
   then: { suggest: { message: "These files have no proxy for traffic control.", change: "Limit connections per role with ALTER ROLE, or use three hosts.", fix: { hosts: three } } }
   because: A single proxy in front of a single server would be one more part that can fail.
   sources: [judgement]
 - id: one-member-breaks-connections
+  repeats: failover-errors
   when: { design: [simple], failover: [manual], failover-errors: [not-tolerated] }
   then: { suggest: { message: "Every restart and every failure interrupts your applications.", change: "Use three hosts to shorten the interruptions, and make your application retry.", fix: { hosts: three } } }
   because: No other host serves clients during an update or a repair.
@@ -422,6 +434,7 @@
   because: A failed server or a full disk stops the database until someone acts.
   sources: [judgement]
 - id: one-server-is-at-one-site
+  repeats: sites
   when: { design: [simple], failover: [manual], hosts: [one], sites: [two, two-and-witness, three, distant] }
   then: { suggest: { message: "One server doesn't survive the loss of its site.", change: "Put a standby server at another site, or at least keep the backups there.", fix: { hosts: two } } }
   because: You have several sites, but the database is at only one of them.
@@ -447,12 +460,14 @@
   because: Several clusters can share one etcd, but none of them can fail over while etcd is down. Never use a Kubernetes cluster's etcd.
   sources: [patroni-faq, judgement]
 - id: distant-sites-get-a-standby-cluster
+  repeats: sites
   only-with-playbooks: true
   when: { design: [simple, full], sites: [distant], hosts: [two-and-witness, three, five, eight-or-more] }
   then: { suggest: { message: "Keep this cluster in one region, and run a standby cluster in another.", change: "The files include the standby cluster, which has its own etcd and replicates asynchronously. Once you know that the first region is down, run promote.yml as described in STANDBY.md." } }
   because: Over long distances, every synchronous commit and etcd write waits for the round trip. A slow link would also cause needless failovers. To write in several regions, you need another product, such as pgEdge or YugabyteDB.
   sources: [patroni-multi-dc, etcd-faq]
 - id: two-sites-need-a-witness
+  repeats: rpo
   when: { design: [simple, full], sites: [two], rpo: [zero], hosts: [three, two-and-witness, five, eight-or-more] }
   then: { suggest: { message: "Add a small witness at a third site.", change: "Then choose “Two plus witness” for the sites. You won't lose a commit if either data centre fails.", fix: { sites: two-and-witness, hosts: five } } }
   because: The witness runs no database.

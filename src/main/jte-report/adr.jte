@@ -2,6 +2,7 @@
 @import static dev.pghaadvisor.report.Markdown.*
 @param DecisionRecord record
 !{var view = record.view();}
+!{var offers = record.offers();}
 # High availability for PostgreSQL${view.name().isEmpty() ? "" : ": " + text(view.name())}
 
 **Status:** proposed
@@ -28,7 +29,7 @@
 
 ${"\n" + text(gain.english()) + "\n"}
 @endfor
-@template.decision(view = view)
+@template.decision(view = view, offers = offers)
 
 ## Consequences
 
@@ -36,7 +37,7 @@ ${"\n" + text(gain.english()) + "\n"}
 - ${text(tile.about())}: ${text(tile.value())} (${text(tile.note())})${tile.missed() ? " (missed)" : ""}
 @endfor
 @for(var notice : record.notices())
-- ${text((notice.message() + " " + notice.change()).strip() + notice.inReturn())}
+- ${text((notice.message() + " " + offers.advice(notice)).strip() + offers.text(notice))}
 @endfor
 
 @if(!record.rejected().isEmpty())

@@ -1,6 +1,7 @@
 @import dev.pghaadvisor.report.ReportView
 @import static dev.pghaadvisor.report.Markdown.*
 @param ReportView view
+@param dev.pghaadvisor.report.Offers offers
 @if(view.design() != null)
 
 ## ${view.decision().score()}
@@ -8,7 +9,7 @@
 | Requirement | You need | You get | Result |
 | --- | --- | --- | --- |
 @for(var verdict : view.decision().requirements())
-| ${text(verdict.title().english())} | ${text(String.valueOf(verdict.need()))} | ${text(verdict.outcome())} | ${verdict.label().english()} |
+| ${text(verdict.title().english())} | ${text(String.valueOf(verdict.need()))} | ${text(verdict.reason() + offers.text(verdict))} | ${verdict.label().english()} |
 @endfor
 @for(var answer : view.answered("changed"))
 
@@ -26,8 +27,8 @@ ${text(view.opening().existing().english()) + "\n"}
 @for(var sentence : view.decision().sizing())
 - ${text(sentence.english())}
 @endfor
-@if(view.decision().layers() != null)
-- ${text(view.decision().layers().line())}
+@if(offers.of(view.decision().layers()) != null)
+- ${text(offers.text(view.decision().layers()).strip())}
 @endif
 @for(var condition : view.decision().migration())
 - ${text(condition.english())}

@@ -2,6 +2,7 @@
 @import static dev.pghaadvisor.report.Markdown.*
 @param ReportView view
 !{var brief = view.brief();}
+!{var offers = brief.offersInDetails();}
 # Details: ${text(view.title().english())}
 
 [report.md](report.md) has the decision. ${text(view.summary())}
@@ -13,8 +14,8 @@
 @endif
 @template.reasons(view = view)
 @if(view.design() != null)
-@template.notices(title = "Risks, worst first", notices = brief.allRisks(), cited = true)
-@template.notices(title = "Notes", notices = brief.notes(), cited = true)
+@template.notices(title = "Risks, worst first", offers = offers, notices = brief.allRisks(), cited = true)
+@template.notices(title = "Notes", offers = offers, notices = brief.notes(), cited = true)
 
 ## Machines
 

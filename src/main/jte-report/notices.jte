@@ -2,6 +2,7 @@
 @import java.util.List
 @import static dev.pghaadvisor.report.Markdown.*
 @param String title
+@param dev.pghaadvisor.report.Offers offers
 @param List<ReportView.Notice> notices
 @param boolean cited = false
 @if(!notices.isEmpty())
@@ -9,6 +10,6 @@
 ## ${title}
 
 @for(var notice : notices)
-- ${notice.missed() ? "Missed: " : ""}**${text(notice.message())}** ${prose((notice.because() + " " + notice.change()).strip() + notice.inReturn())}${cited ? sources(notice.sources()) : ""}
+- ${notice.missed() ? "Missed: " : ""}**${text(notice.message())}** ${prose((notice.because() + " " + offers.advice(notice)).strip() + offers.text(notice))}${cited ? sources(notice.sources()) : ""}
 @endfor
 @endif

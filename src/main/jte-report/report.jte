@@ -2,6 +2,7 @@
 @import static dev.pghaadvisor.report.Markdown.*
 @param ReportView view
 !{var brief = view.brief();}
+!{var offers = brief.offers();}
 !{var opening = view.opening();}
 # High availability for PostgreSQL${view.name().isEmpty() ? "" : ": " + text(view.name())}
 
@@ -11,16 +12,16 @@
 ${text(view.summary())}
 @else
 ${text(opening.machines())}
-
-${"\n" + text((opening + " " + view.advised()).strip())}
-@if(view.decision().other() != null && view.decision().other().asGood() != null)
-
-${"\n" + text(view.decision().other().asGood().english())}
-@endif
 @for(var gain : view.decision().gains())
 
 ${"\n" + text(gain.english())}
 @endfor
+
+${"\n" + text((opening + " " + view.advised()).strip())}
+@if(view.decision().other() != null && view.decision().other().asGood() != null)
+
+${"\n" + text(offers.text(view.decision().other()).strip())}
+@endif
 ${"\n\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", "\n")}
 @if(brief.examples())
 
@@ -30,8 +31,8 @@ All names and addresses in this report are examples.${"\n"}
 @for(var tile : brief.numbers())
 - ${text(tile.about())}: **${text(tile.value())}** (${text(tile.note())})${tile.missed() ? " (missed)" : ""}
 @endfor
-@template.why(view = view)
-@template.decision(view = view)
+@template.why(view = view, offers = offers)
+@template.decision(view = view, offers = offers)
 @endif
 @if(!view.alternatives().setups().isEmpty())
 
@@ -41,12 +42,12 @@ All names and addresses in this report are examples.${"\n"}
 | ${text(setup.name())} | ${setup.services()} | ${text(setup.outage())} | ${text(setup.loss())} |
 @endfor
 @endif
-@template.notices(title = "Why there are no files", notices = view.blockers())
-@template.notices(title = "What to do", notices = view.alternatives().notices())
+@template.notices(title = "Why there are no files", offers = offers, notices = view.blockers())
+@template.notices(title = "What to do", offers = offers, notices = brief.suggestions())
 @if(view.design() == null)
 @template.changes(view = view)
 @else
-@template.notices(title = "Main risks", notices = java.util.stream.Stream.concat(brief.urgent().stream(), brief.mainRisks().stream()).toList())
+@template.notices(title = "Main risks", offers = offers, notices = java.util.stream.Stream.concat(brief.urgent().stream(), brief.mainRisks().stream()).toList())
 @if(!view.single())
 
 ## With and without HAProxy
@@ -71,7 +72,7 @@ ${text(view.sides().get(0).whose())}
 @for(var limit : view.decision().limits())
 - ${text(limit.english())}
 @endfor
-@template.notices(title = "Other risks", notices = brief.otherRisks())
+@template.notices(title = "Other risks", offers = offers, notices = brief.otherRisks())
 @if(!view.decision().splitBrain().isEmpty())
 
 ## Split brain
@@ -80,7 +81,7 @@ ${text(view.sides().get(0).whose())}
 ${text(sentence.english())}
 @endfor
 @endif
-@template.notices(title = "Open decisions", notices = brief.tasks())
+@template.notices(title = "Open decisions", offers = offers, notices = brief.tasks())
 @endif
 @template.steps(view = view)
 

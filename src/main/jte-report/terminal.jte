@@ -2,6 +2,7 @@
 @param InYaml yaml
 !{var view = yaml.view();}
 !{var brief = view.brief();}
+!{var offers = yaml.offers();}
 ${view.title().english()}
 
 @if(view.opening() != null)
@@ -24,12 +25,12 @@ ${(view.why() + " " + view.advised()).strip()}
 Why this design:
 
 @for(var topic : view.designReasons().topics())
-- ${topic.title()}: ${topic.said()}. ${topic.consequence()}${view.designReasons().comparesDesigns() ? " [" + topic.result() + "]" : ""}
+- ${topic.title()}: ${topic.said()}. ${topic.consequence() + offers.textIn(topic)}${view.designReasons().comparesDesigns() && topic.takesASide() ? " [" + topic.label() + "]" : ""}
 @endfor
 @endif
-@if(view.decision().layers() != null)
+@if(offers.of(view.decision().layers()) != null)
 
-${view.decision().layers().line()}
+${offers.text(view.decision().layers()).strip()}
 @endif
 @for(var answer : view.answered("changed"))
 
@@ -40,7 +41,7 @@ We changed your answer to ${answer.id()}: ${answer.option()}
 ${view.decision().score()}:
 
 @for(var verdict : view.decision().requirements())
-- ${verdict.line()}
+- ${verdict.line() + offers.text(verdict)}
 @endfor
 
 What to order:
@@ -60,7 +61,7 @@ ${"\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", 
 @endfor
 @endif
 @for(var notice : view.blockers())
-- ${yaml.advice(notice)}
+- ${yaml.advice(notice, offers)}
 @endfor
 @if(view.design() == null && !view.changes().isEmpty())
 - The smallest change that gets a design: ${InYaml.pairs(yaml.differing(view.changes().get(0).answers()))}
@@ -70,6 +71,6 @@ ${"\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", 
 Risks, worst first:
 
 @for(var notice : brief.allRisks())
-- ${notice.missed() ? "Missed: " : ""}${yaml.advice(notice)}
+- ${notice.missed() ? "Missed: " : ""}${yaml.advice(notice, offers)}
 @endfor
 @endif

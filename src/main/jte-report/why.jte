@@ -1,15 +1,16 @@
 @import dev.pghaadvisor.report.ReportView
 @import static dev.pghaadvisor.report.Markdown.*
 @param ReportView view
+@param dev.pghaadvisor.report.Offers offers
 !{var why = view.designReasons();}
 @if(why != null)
 
 ## Why this design
 
-| Topic | Answers | What follows |${why.comparesDesigns() ? " Design |" : ""}
-| --- | --- | --- |${why.comparesDesigns() ? " --- |" : ""}
+| Your answers | What follows |
+| --- | --- |
 @for(var topic : why.topics())
-| ${text(topic.title())} | ${text(topic.said())} | ${text(topic.consequence())} |${why.comparesDesigns() ? " " + topic.result() + " |" : ""}
+| **${text(topic.title())}:** ${text(topic.said())} | ${why.comparesDesigns() && topic.takesASide() ? "**" + topic.label() + ".** " : ""}${text(topic.consequence() + offers.textIn(topic))} |
 @endfor
 @if(!why.ranking().english().isEmpty())
 

@@ -149,13 +149,6 @@ public final class Advisor {
 		return Evaluation.of(this.ruleBook, Assessment.of(plan), notices, layout.get().causes());
 	}
 
-	/** Counts the targets that a new cluster would miss, without planning it in full. */
-	public int missed(Map<String, String> answers, TypedAssumptions typed) {
-		return new Planner(this.ruleBook, Requests.read(this.ruleBook, answers, Map.of())).trial()
-			.map((trial) -> (int) trial.assuming(typed).missed().stream().filter(answers::containsKey).count())
-			.orElse(0);
-	}
-
 	/** Like {@link #evaluate}, with an explanation that is calculated on demand. */
 	public Recommendation consult(Map<String, String> answers, Map<String, ?> inventory) {
 		return explain(evaluate(answers, inventory));

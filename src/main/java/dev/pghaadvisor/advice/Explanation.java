@@ -21,6 +21,7 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Rule;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.rules.WarningTraits;
 import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -218,9 +219,48 @@ public final class Explanation {
 				: this.requirements.isEmpty() ? Optional.empty() : Optional.of(List.of());
 	}
 
-	/** What the other design gives up, or empty if it meets fewer requirements. */
-	public Optional<List<Message>> switchTo(Design design) {
-		return Optional.ofNullable(this.tradeOffs).flatMap((all) -> all.switchTo(design));
+	/** Returns whether a design meets the same requirements as this cluster. */
+	public boolean isAsGood(Design design) {
+		return Optional.ofNullable(this.tradeOffs)
+			.flatMap((all) -> all.inDesign(design).filter(all::isAsGood))
+			.isPresent();
+	}
+
+	/** What the other design gives up. */
+	public List<Message> costsOf(Design design) {
+		return Optional.ofNullable(this.tradeOffs)
+			.flatMap((all) -> all.inDesign(design).map(all::ofOtherDesign))
+			.orElse(List.of());
+	}
+
+	/** What an answer that leads to the other design gives up. */
+	public Optional<List<Message>> costsOfFlip(Map<String, String> change) {
+		return Optional.ofNullable(this.tradeOffs)
+			.flatMap((all) -> all.trials().of(change, Map.of()).map(all::ofOtherDesign));
+	}
+
+	/** The cluster that other answers would get. */
+	public Optional<Assessment> clusterWith(Map<String, String> change) {
+		return Optional.ofNullable(this.tradeOffs)
+			.filter((all) -> this.book.questionnaire().offers(change))
+			.flatMap((all) -> all.trials().of(change, Map.of()))
+			.map(Trial::assessment);
+	}
+
+	/**
+	 * The smaller cluster that an answer gives instead of our default, if it meets the
+	 * same requirements.
+	 */
+	public Optional<Remedy> smallerWith(String question, String option) {
+		return Optional.ofNullable(this.tradeOffs).flatMap((all) -> all.smallerWith(question, option));
+	}
+
+	/** Returns whether the verdict on a requirement already says what a warning does. */
+	public boolean repeatsAVerdict(Finding warning) {
+		WarningTraits traits = this.book.traits(warning.rule());
+		String question = traits.denies().or(traits::repeats).orElse("");
+		return this.requirements.stream()
+			.anyMatch((one) -> one.question().equals(question) || Shortfalls.isAbout(warning, one));
 	}
 
 	/** The sentence with which a rule opens the verdict, if it has one. */

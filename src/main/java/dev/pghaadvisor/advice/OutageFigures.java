@@ -32,9 +32,7 @@ public record OutageFigures(double boundSeconds, String usually, String atMost, 
 		String most = bound.isEmpty() ? Messages.text("outage.until-queries-end")
 				: seconds((seconds < 1) ? seconds : whole);
 		return new OutageFigures(seconds, seconds(forecast.expected()), most,
-				bound.isEmpty() ? most : (long) forecast.best() + " to " + whole + " s",
-				(forecast.earlierFiles() && !measured(forecast).isEmpty())
-						? Messages.text("outage.earlier-files", measured(forecast)) : measured(forecast));
+				bound.isEmpty() ? most : (long) forecast.best() + " to " + whole + " s", measured(forecast));
 	}
 
 	public static String seconds(double seconds) {

@@ -23,7 +23,7 @@ public record Remedy(Message words, Map<String, String> answers, List<Message> g
 	}
 
 	/** What the change gives up as a sentence to append, or an empty string. */
-	public static String inReturn(List<Message> givesUp) {
+	private static String inReturn(List<Message> givesUp) {
 		return givesUp.isEmpty() ? ""
 				: givesUp.stream().map(Message::english).collect(Collectors.joining(" ", " In return: ", ""));
 	}

@@ -27,9 +27,6 @@ import dev.pghaadvisor.text.Message;
 /** Says what a suggested change gives up, by comparing the clusters before and after. */
 record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 
-	/** The outage bound differs by this much between entry points alone. */
-	private static final int SAME_OUTAGE_SECONDS = 3;
-
 	/**
 	 * Returns empty if the warning's fix leads to no cluster, keeps the warning, or makes
 	 * things worse.
@@ -128,6 +125,21 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 		return Optional.empty();
 	}
 
+	/**
+	 * The smaller cluster that an answer gives instead of our default, if it meets as
+	 * much.
+	 */
+	Optional<Remedy> smallerWith(String question, String option) {
+		if (hasOwnLayout() || plan().advice().answers().isAsked(question)) {
+			return Optional.empty();
+		}
+		Map<String, String> change = Map.of(question, option);
+		return asGood(change, Map.of()).filter((trial) -> trial.machines() < this.current.machines())
+			.map((trial) -> new Remedy(
+					Message.of("offer.smaller." + question + "." + option, trial.machines(), this.current.machines()),
+					change, of(trial)));
+	}
+
 	private Optional<Trial> asGood(Map<String, String> change, Map<String, String> layout) {
 		if (!this.book.questionnaire().offers(change)) {
 			return Optional.empty();
@@ -144,11 +156,13 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 			.filter((trial) -> trial.nodes().design() == design);
 	}
 
+	boolean isAsGood(Trial trial) {
+		return compare(trial) <= 0 && this.current.unmet().containsAll(trial.unmet());
+	}
+
 	/** The user asks for the design, so losing HAProxy isn't a cost. */
-	Optional<List<Message>> switchTo(Design design) {
-		return inDesign(design)
-			.filter((trial) -> compare(trial) <= 0 && this.current.unmet().containsAll(trial.unmet()))
-			.map((trial) -> of(trial).stream().filter((cost) -> !cost.key().equals("trade.haproxy")).toList());
+	List<Message> ofOtherDesign(Trial trial) {
+		return of(trial).stream().filter((cost) -> !cost.key().equals("trade.haproxy")).toList();
 	}
 
 	List<Message> of(Trial trial) {
@@ -170,7 +184,8 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 		then.trial()
 			.unmet()
 			.stream()
-			.filter((question) -> !unmet.contains(question))
+			.filter((question) -> !unmet.contains(question)
+					|| then.trial().missed().contains(question) && !this.current.missed().contains(question))
 			.forEach((question) -> costs.add(Message.of("trade.requirement", Message.of("requirement." + question))));
 		if (after.shape().single() && !plan().shape().single()) {
 			costs.add(Message.of("trade.failover"));
@@ -182,9 +197,7 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 		if (copies > 1 && copies < plan().shape().nodes().databases()) {
 			costs.add(Message.of("trade.copies", copies, plan().shape().nodes().databases()));
 		}
-		if (after.synchronous().on() && !plan().synchronous().on()) {
-			costs.add(Message.of("trade.commits-wait"));
-		}
+		costs.addAll(waits(then.trial()));
 		if (plan().shape().addOns().backedUp() && !after.shape().addOns().backedUp()) {
 			costs.add(Message.of("verdict.backups.lacking"));
 		}
@@ -202,11 +215,27 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 		return costs.stream().distinct().toList();
 	}
 
+	private List<Message> waits(Trial trial) {
+		ClusterPlan after = trial.sketch();
+		List<Message> costs = new ArrayList<>();
+		if (after.synchronous().on() && !plan().synchronous().on()) {
+			costs.add(Message.of("trade.commits-stall"));
+		}
+		if (after.synchronous().strict() && !plan().synchronous().strict() && after.shape().addOns().backedUp()) {
+			costs.add(Message.of("trade.restore"));
+		}
+		if (trial.assessment().survival().spansSites() && !this.current.assessment().survival().spansSites()) {
+			costs.add(Message.of("limit.distance.databases"));
+		}
+		return costs;
+	}
+
 	private List<Message> figures(Trial after) {
 		List<Message> costs = new ArrayList<>();
 		OutageBound before = this.current.assessment().outage();
 		OutageBound outage = after.assessment().outage();
-		if (!before.unbounded() && !outage.unbounded() && outage.seconds() > before.seconds() + SAME_OUTAGE_SECONDS) {
+		if (!before.unbounded() && !outage.unbounded()
+				&& outage.seconds() > before.seconds() + Trial.SAME_OUTAGE_SECONDS) {
 			costs.add(Message.of("trade.outage", outage.seconds(), before.seconds()));
 		}
 

@@ -84,7 +84,8 @@ public final class Packages implements Component {
 		if (!PlatformProof.isProven(platform, RECORDED)) {
 			PlatformProof proof = PlatformProof.of(platform, RECORDED);
 			Effect warn = new Effect.Suggest(
-					"Not tried on %s%s.".formatted(platform.title(), platform.pgdg() ? " with PGDG packages" : ""),
+					Messages.text(platform.pgdg() ? "platform.not-tried.project" : "platform.not-tried",
+							platform.title()),
 					platform.installed() ? "Install the cluster on test hosts first, and run drill.yml there."
 							: Messages.text("small-zip.not-tried.change"));
 			String because = listed("The same versions were tested with Debian's packages", proof.tested())

@@ -96,7 +96,7 @@ final class StandbyCluster implements Component {
 					"Both clusters need each other's addresses.");
 		}
 		List<Finding> risks = new ArrayList<>(warning("losing-the-leading-site", Harm.SERIOUS,
-				"If you lose the leading site or server, writes stop until you promote the standby, and the last commits can be lost.",
+				Messages.text("standby.unrehearsed"),
 				"Decide who runs promote.yml, and how applications reach the standby. Rehearse it as described in STANDBY.md.",
 				"The standby replicates asynchronously, so it lacks any commit that hasn't reached it yet. Losing the standby doesn't stop writes."));
 		OtherSite other = OtherSite.of(plan).orElseThrow();

@@ -149,10 +149,11 @@ public final class Assessment {
 	}
 
 	/**
-	 * Empty if the user knows whether the hosts share hardware, or has typed assumptions.
+	 * Empty if the user knows whether the hosts share hardware, spreads them over sites,
+	 * or has typed assumptions.
 	 */
 	public Optional<Availability> onSharedHardware() {
-		return (answers().get(FailureDomains.CHOICE) == FailureDomains.UNKNOWN
+		return (answers().get(FailureDomains.CHOICE) == FailureDomains.UNKNOWN && !survival().spansSites()
 				&& this.typed.equals(TypedAssumptions.NONE))
 						? Optional.of(availability(answers().get(Team.CHOICE), FailureDomains.SHARED))
 						: Optional.empty();

@@ -63,13 +63,10 @@ public final class Requirements {
 
 	public static List<Requirement> of(Assessment cluster) {
 		Answers answers = cluster.plan().advice().answers();
-		return judge(cluster)
-			// The verdict on the outage already says that writes stop.
-			.filter((one) -> !one.question().equals("host-failures") || answers.isAsked(one.question())
-					|| !cluster.outage().lost().unbounded())
-			.map((one) -> (one.status() == Status.MET || answers.isAsked(one.question()))
-					? new Requirement(one.question(), one.status(), one.reason().get())
-					: new Requirement(one.question(), Status.CONSEQUENCE, withoutLimit(one.reason().get())))
+		return judge(cluster).map((one) -> answers.isAsked(one.question())
+				? new Requirement(one.question(), one.status(), one.reason().get())
+				: new Requirement(one.question(), (one.status() == Status.MET) ? Status.MET : Status.CONSEQUENCE,
+						withoutLimit(one.reason().get())))
 			.toList();
 	}
 
@@ -152,7 +149,7 @@ public final class Requirements {
 			return;
 		}
 		OutageBound bound = this.cluster.outage();
-		if (this.plan.hasStandbyServer() && this.answers.get(Team.CHOICE) != Team.NONE) {
+		if (canPromote()) {
 			add("rto", Status.MET, (this.answers.get(Team.CHOICE) == Team.GENERALIST) ? "office-hours" : "promotion",
 					SingleServer.PROMOTION_MINUTES);
 		}
@@ -163,6 +160,10 @@ public final class Requirements {
 			metInSite("rto", this.plan.synchronous().strict() ? "current-replicas" : "within-lag", bound.seconds(),
 					this.plan.maximumLagOnFailover() >> 20);
 		}
+	}
+
+	private boolean canPromote() {
+		return this.plan.hasStandbyServer() && this.answers.get(Team.CHOICE) != Team.NONE;
 	}
 
 	private void availability() {
@@ -178,10 +179,15 @@ public final class Requirements {
 		// An hour doesn't ask for automatic failover.
 		if (this.answers.is("rto", "hour") && this.answers.is(question, "one")
 				&& this.cluster.outage().lost().unbounded()) {
+			add(question, canPromote() ? Status.MET : Status.NOT_COVERED,
+					this.plan.hasStandbyServer() ? "standby" : "repair");
 			return;
 		}
 		Survival survival = this.cluster.survival();
-		if (!survival.fatalHosts().isEmpty()) {
+		if (this.shape.single()) {
+			add(question, Status.MISSED, this.plan.hasStandbyServer() ? "standby" : "repair");
+		}
+		else if (!survival.fatalHosts().isEmpty()) {
 			add(question, Status.MISSED, "fatal-hosts", Survival.names(survival.fatalHosts()));
 		}
 		else if (this.answers.get(HostFailures.CHOICE) == HostFailures.ONE) {
@@ -211,7 +217,7 @@ public final class Requirements {
 		}
 		else if (OtherSite.of(this.plan).isPresent()) {
 			add("sites", this.answers.is("sites", "two", "distant") ? Status.MET : Status.MISSED,
-					OtherSite.of(this.plan).orElseThrow().shape().single() ? "standby-server" : "standby");
+					OtherSite.of(this.plan).orElseThrow().shape().single() ? "copy-on-server" : "copy-on-cluster");
 		}
 		else {
 			add("sites", Status.MISSED, "one");

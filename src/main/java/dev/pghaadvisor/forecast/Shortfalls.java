@@ -44,6 +44,11 @@ public final class Shortfalls {
 		return answers.get(Rto.CHOICE).seconds();
 	}
 
+	/** Counts the outage limits that users can choose, and that this outage exceeds. */
+	public static long outageLimitsBelow(long seconds) {
+		return Stream.of(Rto.values()).filter((limit) -> seconds > limit.seconds()).count();
+	}
+
 	/** Acceptable data loss in a failover, in seconds of committed transactions. */
 	public static int allowedLoss(Answers answers) {
 		return answers.get(Rpo.CHOICE).seconds();

@@ -160,10 +160,23 @@ public final class Answers {
 		return this.raw.containsKey(question);
 	}
 
-	/** The user's own answer, or its default if the advisor replaced that. */
+	/**
+	 * The user's own answer. If they gave none, this is our suggestion, or else the fixed
+	 * default.
+	 */
 	public Answer unadjusted(String question) {
 		Answer answer = answer(question);
-		return this.adjustments.containsKey(question) ? read(answer.question(), this.raw.get(question)) : answer;
+		boolean suggested = !isAsked(question) && derives(question);
+		return (this.adjustments.containsKey(question) && !suggested) ? read(answer.question(), this.raw.get(question))
+				: answer;
+	}
+
+	/**
+	 * The user's own answer, or the one that the cluster was planned with if they gave
+	 * none.
+	 */
+	public Answer statedOrChosen(String question) {
+		return isAsked(question) ? unadjusted(question) : answer(question);
 	}
 
 	public RequestVersion version() {

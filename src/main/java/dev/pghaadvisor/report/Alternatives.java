@@ -2,12 +2,14 @@ package dev.pghaadvisor.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.Explanation;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.ServerLoss;
@@ -72,9 +74,10 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 				.findFirst()
 				.orElseGet(() -> ReportViews.notice(suggestion, advice)))
 			.toList();
-		return new Alternatives(notices, (cluster != null
-				&& suggestions(recommendation.warnings()).anyMatch((one) -> SMALLER.matcher(one.rule()).matches()))
-						? setups(cluster) : List.of());
+		return new Alternatives(notices,
+				(cluster != null && suggestions(recommendation.warnings())
+					.anyMatch((one) -> SMALLER.matcher(one.rule()).matches()))
+							? setups(cluster, recommendation.explanation()) : List.of());
 	}
 
 	/**
@@ -102,7 +105,7 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	}
 
 	/** Every row describes the same failure: a host is lost for good, with its disk. */
-	private static List<Setup> setups(Assessment cluster) {
+	private static List<Setup> setups(Assessment cluster, Explanation explanation) {
 		ClusterPlan plan = cluster.plan();
 		String latest = "the latest commits";
 		int services = new Shape(Design.SIMPLE, Footprint.SIMPLE_1, ClientAccess.DIRECT, Platform.DEBIAN_13).services();
@@ -116,11 +119,10 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 					cluster.loss().words()));
 		}
 		else {
-			setups.add(new Setup("With a witness",
-					new Shape(Design.SIMPLE, Footprint.SIMPLE_2W, ClientAccess.KEEPALIVED, Platform.DEBIAN_13)
-						.services(),
-					"under a minute",
-					plan.advice().answers().is("rpo", "zero") ? Messages.text("loss.usually-none") : latest));
+			explanation.clusterWith(Map.of("hosts", "two-and-witness"))
+				.filter((pair) -> !pair.shape().single())
+				.ifPresent((pair) -> setups.add(new Setup("With a witness", pair.shape().withoutAddOns().services(),
+						pair.outage().words(), pair.loss().words())));
 		}
 		return setups;
 	}

@@ -37,15 +37,10 @@ record Arguments(Advice advice) {
 		return topic(finding.answers().keySet().stream().findFirst().orElse(""));
 	}
 
-	/**
-	 * The drivers are asked about beside the reads, but decide like the rest of the
-	 * environment.
-	 */
 	Section topic(String question) {
 		List<Section> sections = this.advice.answers().questionnaire().sections();
-		String first = question.equals("drivers") ? "network" : question;
 		return sections.stream()
-			.filter((section) -> section.questions().stream().map(Question::id).anyMatch(first::equals))
+			.filter((section) -> section.questions().stream().map(Question::id).anyMatch(question::equals))
 			.findFirst()
 			.orElse(sections.get(0));
 	}

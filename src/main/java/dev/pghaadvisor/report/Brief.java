@@ -1,5 +1,6 @@
 package dev.pghaadvisor.report;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,6 +100,28 @@ public record Brief(Report view) {
 			.toList();
 	}
 
+	/** The suggestions that add something to the verdicts. */
+	public List<Notice> suggestions() {
+		return this.view.alternatives().notices().stream().filter((notice) -> !notice.repeats()).toList();
+	}
+
+	/** The offers of the report itself, in any format. */
+	public Offers offers() {
+		return new Offers(this.view).withRemedies()
+			.withFixes(this.view.blockers())
+			.withFixes(urgent())
+			.withFixes(suggestions())
+			.withTopics()
+			.withFixes(unshownRisks())
+			.withFixes(tasks())
+			.withLayers()
+			.withOtherDesign();
+	}
+
+	public Offers offersInDetails() {
+		return new Offers(this.view).withFixes(this.view.warnings());
+	}
+
 	/** The risks for a report's first page, after the urgent ones. */
 	public List<Notice> mainRisks() {
 		return unshownRisks().stream().limit(Math.max(0, MAIN_RISKS - urgent().size())).toList();
@@ -112,14 +135,23 @@ public record Brief(Report view) {
 	private List<Notice> unshownRisks() {
 		List<Notice> urgent = urgent();
 		return risks().stream()
-			.filter((notice) -> !urgent.contains(notice) && (!notice.missed() || this.view.inOnePiece()))
+			.filter((notice) -> !urgent.contains(notice) && !notice.repeats()
+					&& (!notice.missed() || this.view.inOnePiece()))
 			.toList();
 	}
 
-	/** The five most common failures of the report's own design. */
+	/**
+	 * The five most common failures of the report's own design. Across sites, a failed
+	 * site is one of them.
+	 */
 	public List<FailureChart.Row> commonFailures() {
 		List<FailureChart.Row> rows = FailureChart.of(this.view.ownSide()).rows();
-		return rows.stream().sorted(Comparator.comparing(Brief::rarity)).limit(COMMON.size()).toList();
+		List<String> common = new ArrayList<>(COMMON.stream().map(Scenario::id).toList());
+		if (!this.view.hasEarlierLayout()
+				&& rows.stream().anyMatch((row) -> row.scenario().equals(Scenario.SITE_CUT.id()))) {
+			common.set(COMMON.indexOf(Scenario.LEADER_NETSPLIT), Scenario.SITE_CUT.id());
+		}
+		return rows.stream().sorted(Comparator.comparing((row) -> rarity(row, common))).limit(COMMON.size()).toList();
 	}
 
 	/** Reports before schema 16 also show a column without measurements. */
@@ -129,8 +161,8 @@ public record Brief(Report view) {
 			.anyMatch((outage) -> outage != null && !outage.figures().measured().isEmpty());
 	}
 
-	private static int rarity(FailureChart.Row row) {
-		int place = COMMON.stream().map(Scenario::id).toList().indexOf(row.scenario());
+	private static int rarity(FailureChart.Row row, List<String> common) {
+		int place = common.indexOf(row.scenario());
 		return (place >= 0) ? place : COMMON.size();
 	}
 
@@ -168,7 +200,7 @@ public record Brief(Report view) {
 
 	/** Warnings about work that the generated files leave to the user. */
 	public List<Notice> tasks() {
-		return this.view.warnings().stream().filter(this::isTask).toList();
+		return this.view.warnings().stream().filter((notice) -> isTask(notice) && !notice.repeats()).toList();
 	}
 
 	/** All warnings that are risks, the worst first. */

@@ -3,9 +3,11 @@ package dev.pghaadvisor.report;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Remedy;
@@ -15,6 +17,8 @@ import dev.pghaadvisor.forecast.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Message;
@@ -44,6 +48,8 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	static final Decision NONE = new Decision(List.of(), List.of(), List.of(), List.of(), null, List.of(), null,
 			List.of(), null, null, List.of());
 
+	private static final Set<String> ADD_ONS = Set.of("backups", "monitoring", "pooler");
+
 	public Decision {
 		requirements = List.copyOf(requirements);
 		order = List.copyOf(order);
@@ -62,11 +68,6 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	/** What separate layers gain and cost, and the answers that lead to them. */
 	public record Layers(Remedy remedy, ReportView.@Nullable Fix fix) {
 
-		public String line() {
-			return Message.of("layers.in-yaml", this.remedy.words(), InYaml.pairs(this.remedy.answers()))
-					+ Remedy.inReturn(this.remedy.givesUp());
-		}
-
 	}
 
 	/**
@@ -77,19 +78,21 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	 * @param need the answer that asks for it (since schema 16)
 	 * @param consequence whether this is a default that the other answers rule out
 	 * @param ifStated the status if the user had stated the answer (since schema 17)
+	 * @param label the status in words (since schema 18)
 	 */
 	public record Verdict(String question, Message title, String status, Message reason, @Nullable Remedy remedy,
-			ReportView.@Nullable Fix fix, @Nullable Said need, Boolean consequence, @Nullable String ifStated) {
+			ReportView.@Nullable Fix fix, @Nullable Said need, Boolean consequence, @Nullable String ifStated,
+			Message label) {
 
 		public Verdict {
 			consequence = Boolean.TRUE.equals(consequence) || status.equals(Requirement.Status.CONSEQUENCE.id());
+			label = (label != null) ? label : Message.of("status." + status);
 		}
 
 		private Verdict withReleasedStatus() {
-			String released = scored() ? this.status
-					: Objects.requireNonNullElse(this.ifStated, Requirement.Status.MISSED.id());
+			String released = scored() ? this.status : Objects.requireNonNullElse(this.ifStated, this.status);
 			return new Verdict(this.question, this.title, released, this.reason, this.remedy, this.fix, this.need,
-					this.consequence, this.ifStated);
+					this.consequence, this.ifStated, this.label);
 		}
 
 		public boolean met() {
@@ -100,17 +103,8 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 			return !this.consequence;
 		}
 
-		public Message label() {
-			return Message.of("status." + this.status);
-		}
-
-		/** The reason and the remedy, for a file or a terminal. */
-		public String outcome() {
-			return this.reason + ((this.remedy != null) ? " " + this.remedy.inYaml() : "");
-		}
-
 		public String line() {
-			return "%s, %s: %s".formatted(this.title, this.status.replace('-', ' '), outcome());
+			return "%s, %s: %s".formatted(this.title, this.label.english().toLowerCase(Locale.ROOT), this.reason);
 		}
 
 	}
@@ -153,7 +147,8 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 
 	private static List<Message> limits(Assessment cluster) {
 		boolean single = cluster.shape().single();
-		List<String> keys = new ArrayList<>(List.of(single ? "etcd.server" : "etcd"));
+		List<String> keys = new ArrayList<>(betweenSites(cluster));
+		keys.add(single ? "etcd.server" : "etcd");
 		if (!single && !cluster.survival().fatalPairs().isEmpty()) {
 			keys.add("two-hosts");
 		}
@@ -166,6 +161,18 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		keys.add("connections");
 		keys.add("mistake");
 		return keys.stream().map((key) -> Message.of("limit." + key)).toList();
+	}
+
+	private static List<String> betweenSites(Assessment cluster) {
+		if (!cluster.survival().spansSites()) {
+			return List.of();
+		}
+		Synchronous mode = cluster.plan().synchronous();
+		String distance = cluster.plan().advice().answers().is("sites", "two-and-witness") ? "distance.databases"
+				: "distance";
+		boolean waits = mode.on() && cluster.plan().unsafeSettings().isEmpty()
+				&& mode.nodeCount() >= cluster.shape().nodes().perSite(Role.POSTGRESQL);
+		return waits ? List.of(distance, "other-site") : List.of(distance);
 	}
 
 	/** One server is down for as long as the availability estimate assumes. */
@@ -181,27 +188,33 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		query.put(Built.DESIGN, design.id());
 		// Beside a miss, its remedy matters more than a design that misses it too.
 		boolean misses = recommendation.requirements().stream().anyMatch((one) -> one.missed() || !one.scored());
-		Optional<List<Message>> costs = misses ? Optional.empty() : recommendation.explanation().switchTo(design);
+		boolean asGood = !misses && recommendation.explanation().isAsGood(design);
 		String key = recommendation.requirements().stream().allMatch(Requirement::met) ? "decision.both-meet"
 				: "decision.both-meet-the-same";
 		return new OtherDesign(Message.of("decision.take-" + design.id()), ReportView.query(query),
-				costs.isPresent() ? Message.of(key) : null, costs.orElse(List.of()));
+				asGood ? Message.of(key) : null, recommendation.explanation().costsOf(design));
 	}
 
 	private static List<Verdict> verdicts(Recommendation recommendation) {
 		List<Verdict> verdicts = new ArrayList<>();
 		for (Requirement one : recommendation.requirements()) {
-			Optional<Remedy> remedy = recommendation.explanation()
-				.remedy(one)
-				// Several consequences of one choice share their way out.
-				.filter((way) -> one.scored()
-						|| verdicts.stream().noneMatch((earlier) -> way.equals(earlier.remedy())));
+			Optional<Remedy> remedy = recommendation.explanation().remedy(one);
+			Requirement.Status ifStated = recommendation.evaluation().statusIfStated(one);
 			verdicts.add(new Verdict(one.question(), Message.of("requirement." + one.question()), one.status().id(),
 					one.reason(), remedy.orElse(null), remedy.map((way) -> fix(way, recommendation)).orElse(null),
-					Said.of(recommendation.advice().answers().unadjusted(one.question())), !one.scored(),
-					recommendation.evaluation().statusIfStated(one).id()));
+					Said.of(recommendation.advice().answers().statedOrChosen(one.question())), !one.scored(),
+					ifStated.id(), label(one, ifStated)));
 		}
 		return verdicts;
+	}
+
+	/** Only a target that the user set can be missed. */
+	private static Message label(Requirement requirement, Requirement.Status ifStated) {
+		if (!requirement.scored() && ADD_ONS.contains(requirement.question())) {
+			return Message.of("status.not-included");
+		}
+		return Message.of((!requirement.scored() && ifStated == Requirement.Status.MISSED) ? "status.not-met"
+				: "status." + ifStated.id());
 	}
 
 	private static ReportView.@Nullable Fix fix(Remedy remedy, Recommendation recommendation) {
@@ -211,12 +224,14 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	/** Such as "Meets 6 of 7 requirements". */
 	public String score() {
 		int met = this.requirements.size() - unmet().size();
-		// Schema 16 left a default that was given up out of the count.
-		long givenUp = this.requirements.stream().filter((one) -> !one.scored() && one.ifStated() != null).count();
-		if (givenUp > 0) {
-			return Messages.text("decision.score-with-defaults", met, this.requirements.size(), givenUp);
+		// Schema 17 named the defaults that were given up, and 16 didn't count them.
+		List<Verdict> givenUp = this.requirements.stream()
+			.filter((one) -> one.label().key().equals("status.consequence"))
+			.toList();
+		if (givenUp.stream().anyMatch((one) -> one.ifStated() != null)) {
+			return Messages.text("decision.score-with-defaults", met, this.requirements.size(), givenUp.size());
 		}
-		return Messages.text("decision.score", met, this.requirements.stream().filter(Verdict::scored).count());
+		return Messages.text("decision.score", met, this.requirements.size() - givenUp.size());
 	}
 
 	Decision withReleasedStatuses() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 import dev.pghaadvisor.advice.Evaluation;
+import dev.pghaadvisor.advice.Explanation;
 import dev.pghaadvisor.advice.PlanDecision;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Remedy;
@@ -15,6 +16,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Disk;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Hardware;
+import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Nodes;
@@ -61,7 +63,7 @@ final class DecisionEffects {
 		reads();
 		machines(evaluation.decision(Subject.MACHINES));
 		secondSite(evaluation.decision(Subject.SECOND_SITE));
-		say("network", "entry." + evaluation.decision(Subject.ENTRY_POINT).choice());
+		say("network", "entry." + entryPoint());
 		backups(evaluation.decision(Subject.BACKUPS));
 		say("hosts", "machines.total", OtherSite.of(plan).map(OtherSite::total).orElse(plan.allHosts().size()));
 		if (evaluation.decision(Subject.DESIGN).cause() instanceof Cause.ByRequest) {
@@ -87,7 +89,8 @@ final class DecisionEffects {
 			return;
 		}
 		boolean forLimit = decision.cause() instanceof Cause.ByRule by && by.rule().answers().containsKey("rto");
-		say("rto", forLimit ? "timers.for-limit" : "timers", decision.choice());
+		PatroniTimers timers = this.plan.patroni();
+		say("rto", forLimit ? "timers.short-lock" : "timers.lock", timers.ttl() - timers.loopWait(), timers.ttl());
 	}
 
 	private void replication(PlanDecision decision) {
@@ -101,19 +104,26 @@ final class DecisionEffects {
 			return;
 		}
 		whyThisMode(decision.cause(), mode);
-		if (mode.strict() && this.plan.shape().platform().installed()) {
-			say("rpo", "replication.helper");
+		if (mode.strict()) {
+			priceOfStrictMode();
 		}
 		if (!mode.on() && this.answers.is("rpo", "minutes") && !this.answers.isAsked("replication")) {
 			offer("rpo", this.recommendation.explanation().otherMode("strict"));
 		}
 	}
 
-	private void whyThisMode(Cause cause, Synchronous mode) {
-		if (cause instanceof Cause.ByNeed need) {
-			say("rpo", "replication.for-need", title(need));
+	private void priceOfStrictMode() {
+		say("rpo", "replication.price");
+		if (this.plan.shape().addOns().backedUp()) {
+			say("rpo", "replication.restore");
 		}
-		else if (cause instanceof Cause.ByRequest) {
+		if (this.plan.shape().platform().installed()) {
+			say("rpo", "replication.service");
+		}
+	}
+
+	private void whyThisMode(Cause cause, Synchronous mode) {
+		if (cause instanceof Cause.ByRequest) {
 			say("replication", "replication.chosen");
 		}
 		else if (!mode.on()) {
@@ -122,15 +132,57 @@ final class DecisionEffects {
 		else if (this.answers.is("rpo", "zero")) {
 			say("rpo", "replication.for-zero-loss");
 		}
+		else if (cause instanceof Cause.ByNeed need && need.question().equals("rpo")) {
+			say("rpo", "replication.for-limit");
+		}
 		else {
-			say("rpo", "replication.beyond-need");
-			offer("rpo", this.recommendation.explanation().otherMode("by-need"));
+			ourDefaultMode();
+		}
+		if (cause instanceof Cause.ByNeed need && need.loser().sketch().synchronous().strict()
+				&& List.of("sites", "host-failures").contains(need.question())) {
+			say("rpo", "replication.too-few-hosts");
 		}
 	}
 
+	private void ourDefaultMode() {
+		Explanation others = this.recommendation.explanation();
+		Optional<Remedy> asynchronous = others.otherMode("by-need");
+		say("rpo", asynchronous.isPresent() ? "replication.beyond-need" : "replication.our-default");
+		Optional<Remedy> smaller = (this.nodes.hosts() <= USUAL_HOSTS) ? Optional.empty()
+				: others.smallerWith("replication", "sync").or(() -> others.smallerWith("replication", "by-need"));
+		offer("rpo", smaller.or(() -> asynchronous));
+	}
+
+	/** Says why there is no virtual IP, unless there is one. */
+	private String entryPoint() {
+		return switch (this.plan.shape().entry()) {
+			case KEEPALIVED -> "keepalived";
+			case CLOUD_LB -> "cloud";
+			case EXTERNAL_LB -> "own-balancer";
+			case DIRECT -> "server";
+			case MULTI_HOST -> hostList();
+		};
+	}
+
+	private String hostList() {
+		if (this.answers.is("drivers", "multi-host")) {
+			return "multi-host";
+		}
+		return this.answers.is("network", "routed") ? "subnets" : "dns";
+	}
+
+	private String readPath() {
+		if (verdict("read-scaling").filter(Requirement::met).isEmpty()) {
+			return "leader";
+		}
+		if (this.nodes.single()) {
+			return "standby";
+		}
+		return (this.nodes.has(Role.HAPROXY) || this.plan.shape().entry().balanced()) ? "port" : "drivers";
+	}
+
 	private void reads() {
-		Message reads = verdict("read-scaling").map(Requirement::reason).orElseGet(() -> Message.of("row.no-reads"));
-		this.lines.add(new Line("read-scaling", reads));
+		say("read-scaling", verdict("read-scaling").isPresent() ? "reads." + readPath() : "no-reads");
 		if (this.plan.shape().hasReportingReplica()) {
 			say("reporting", "reporting");
 		}
@@ -138,7 +190,9 @@ final class DecisionEffects {
 
 	private void machines(PlanDecision decision) {
 		Cause cause = decision.cause();
-		say("host-failures", "machines." + databaseHosts(), this.nodes.databases());
+		if (!this.nodes.single()) {
+			say("host-failures", "machines." + databaseHosts(), this.nodes.databases());
+		}
 		if (this.nodes.etcdMembers() > USUAL_HOSTS) {
 			say("host-failures", "machines.voters", this.nodes.etcdMembers(), this.nodes.dedicated(Role.ETCD));
 		}
@@ -150,21 +204,15 @@ final class DecisionEffects {
 				separated = true;
 			}
 		}
-		if (cause instanceof Cause.ByNeed need) {
-			say(question, "machines.for-need", need.loser().machines(), title(need));
-		}
-		else if (cause instanceof Cause.ByRequest) {
+		if (cause instanceof Cause.ByRequest) {
 			say(question, "machines.given");
 		}
 		else if (separated) {
-			whySeparate(question);
+			whySeparate(question, cause);
 		}
 	}
 
 	private String databaseHosts() {
-		if (this.nodes.single()) {
-			return "server";
-		}
 		if (!this.nodes.has(Role.ETCD)) {
 			return "existing-etcd";
 		}
@@ -172,16 +220,23 @@ final class DecisionEffects {
 			return this.nodes.hasWitness() ? "witness" : "pair";
 		}
 		if (this.nodes.databases() > USUAL_HOSTS) {
-			return "spare";
+			return spareHosts();
 		}
 		return (this.nodes.dedicated(Role.ETCD) == 0) ? "three" : "three-databases";
+	}
+
+	private String spareHosts() {
+		if (this.answers.is("sites", "two-and-witness") && this.nodes.databases() == USUAL_HOSTS + 1) {
+			return "site-pairs";
+		}
+		return this.plan.shape().hasReportingReplica() ? "reports" : "spare";
 	}
 
 	/**
 	 * Separate layers were asked for, are needed for the network, or go beyond the
 	 * requirements.
 	 */
-	private void whySeparate(String question) {
+	private void whySeparate(String question, Cause cause) {
 		if (this.answers.is("layers", "separate")) {
 			say("layers", "machines.asked-apart");
 			return;
@@ -191,7 +246,11 @@ final class DecisionEffects {
 		}
 		Optional<Remedy> fewer = this.recommendation.explanation().fewerMachines();
 		if (fewer.isPresent()) {
-			say(question, "machines.precaution");
+			say(question, "machines.by-default");
+		}
+		else if (cause instanceof Cause.ByNeed need && need.question().equals("rto")) {
+			say(question, "machines.for-outage");
+			offer(question, this.recommendation.explanation().smallerWith("rto", "minutes"));
 		}
 		offer(question, fewer);
 	}
@@ -219,17 +278,13 @@ final class DecisionEffects {
 
 	private void backups(PlanDecision decision) {
 		say("backups", "backups." + decision.choice());
-		if (decision.cause() instanceof Cause.ByNeed need) {
-			this.lines.add(new Line("backups", Message.of("search.because", title(need))));
+		if (decision.cause() instanceof Cause.ByNeed && this.nodes.single()) {
+			say("backups", "backups.only-copy");
 		}
 	}
 
 	private Optional<Requirement> verdict(String question) {
 		return this.recommendation.requirements().stream().filter((one) -> one.question().equals(question)).findFirst();
-	}
-
-	private static Message title(Cause.ByNeed need) {
-		return Message.of("requirement." + need.question());
 	}
 
 	private void say(String question, String key, Object... arguments) {

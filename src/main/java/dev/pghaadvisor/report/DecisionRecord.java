@@ -50,7 +50,12 @@ public record DecisionRecord(ReportView view) {
 			.concat(this.view.blockers().stream(),
 					((this.view.design() != null) ? this.view.brief().allRisks() : this.view.alternatives().notices())
 						.stream())
+			.filter((notice) -> !notice.repeats())
 			.toList();
+	}
+
+	public Offers offers() {
+		return new Offers(this.view).withRemedies().withFixes(notices()).withLayers();
 	}
 
 	/** The design that was not chosen. */

@@ -3,7 +3,6 @@ package dev.pghaadvisor.report;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Remedy;
@@ -13,6 +12,7 @@ import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.text.Message;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
  * "Why this design": what follows from the answers, topic by topic.
@@ -44,7 +44,7 @@ public record DesignReasons(List<Topic> topics, Message ranking, boolean compare
 	 * @param offers other clusters that meet the same requirements (since schema 17)
 	 */
 	public record Topic(String id, String title, List<String> questions, List<Said> answers, List<Message> follows,
-			List<String> rules, String stance, boolean decides, List<Offer> offers) {
+			List<String> rules, String stance, boolean decides, List<OtherCluster> offers) {
 
 		public Topic {
 			questions = List.copyOf(questions);
@@ -55,32 +55,31 @@ public record DesignReasons(List<Topic> topics, Message ranking, boolean compare
 		}
 
 		public Message label() {
+			if (this.decides && !this.stance.equals(Stance.NO_FAILOVER.id())) {
+				return Message
+					.of(this.stance.contains(Design.FULL.id()) ? "stance.decides-full" : "stance.decides-simple");
+			}
 			return Message.of("stance." + this.stance);
 		}
 
-		/** The answers as plain text, like the next two. */
+		public boolean takesASide() {
+			return this.decides || !this.stance.equals(Stance.EITHER.id());
+		}
+
+		/** The answers as plain text, like the next method. */
 		public String said() {
 			return this.answers.stream().map(Said::toString).collect(Collectors.joining(" · "));
 		}
 
 		public String consequence() {
-			return Stream.concat(this.follows.stream().map(Message::english), this.offers.stream().map(Offer::line))
-				.collect(Collectors.joining(" "));
-		}
-
-		public String result() {
-			return label() + (this.decides ? " (decides)" : "");
+			return this.follows.stream().map(Message::english).collect(Collectors.joining(" "));
 		}
 
 	}
 
 	/** Another cluster, and the answers that lead to it. */
-	public record Offer(Remedy remedy, ReportView.Fix fix) {
-
-		/** For readers without a button. */
-		String line() {
-			return "%s In answers.yaml: %s.".formatted(this.remedy.words(), InYaml.pairs(this.remedy.answers()));
-		}
+	@Schema(name = "Offer")
+	public record OtherCluster(Remedy remedy, ReportView.Fix fix) {
 
 	}
 
@@ -113,6 +112,10 @@ public record DesignReasons(List<Topic> topics, Message ranking, boolean compare
 
 	public boolean assumes() {
 		return this.topics.stream().flatMap((topic) -> topic.answers().stream()).anyMatch(Said::assumed);
+	}
+
+	public boolean assumesAll() {
+		return this.topics.stream().flatMap((topic) -> topic.answers().stream()).allMatch(Said::assumed);
 	}
 
 }

@@ -1,11 +1,10 @@
 package dev.pghaadvisor.report;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.plan.shape.Shape;
@@ -15,6 +14,7 @@ import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.text.Message;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The answer to "Do I need HAProxy?" for one cluster. docs/simple-or-full.md has the
@@ -56,8 +56,11 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 	/**
 	 * @param answers all answers after the change
 	 * @param question the question that changes (since schema 16)
+	 * @param fix the action and its costs, for the one flip that the report offers (since
+	 * schema 18)
 	 */
-	public record Flip(Message condition, Map<String, String> answers, @Nullable String question) {
+	public record Flip(Message condition, Map<String, String> answers, @Nullable String question,
+			ReportView.@Nullable Fix fix) {
 
 		public String query() {
 			return ReportView.query(this.answers);
@@ -85,7 +88,7 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 
 	private static List<Flip> flips(Recommendation recommendation, Shape shape) {
 		Design other = shape.design().other();
-		return ((other == Design.FULL) ? TO_FULL : TO_SIMPLE).stream()
+		List<Flip> flips = ((other == Design.FULL) ? TO_FULL : TO_SIMPLE).stream()
 			// A load balancer reaches other subnets and splits reads by itself.
 			.filter((line) -> !(shape.entry().balanced()
 					&& List.of("network routed", "routing advanced").contains(line)))
@@ -93,6 +96,19 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 			.flatMap(Optional::stream)
 			.limit(MOST_FLIPS)
 			.toList();
+		return Stream
+			.concat(flips.stream().limit(1).map((first) -> priced(first, recommendation)), flips.stream().skip(1))
+			.toList();
+	}
+
+	private static Flip priced(Flip flip, Recommendation recommendation) {
+		Map<String, String> change = new HashMap<>(flip.answers());
+		change.keySet().removeIf((question) -> !question.equals(flip.question()));
+		return new Flip(flip.condition(), flip.answers(), flip.question(),
+				recommendation.explanation()
+					.costsOfFlip(change)
+					.map((costs) -> ReportViews.fix(change, recommendation.advice(), costs))
+					.orElse(null));
 	}
 
 	private static Optional<Flip> flip(Recommendation recommendation, String[] words, Design other) {
@@ -107,7 +123,7 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 
 			.findFirst()
 			.map((changed) -> new Flip(Message.of("haproxy.if." + question + "." + changed.option(question)),
-					changed.given(), question));
+					changed.given(), question, null));
 	}
 
 	/**

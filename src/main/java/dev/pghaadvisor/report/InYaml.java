@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -25,15 +24,18 @@ public record InYaml(ReportView view, Questionnaire questionnaire) {
 			.collect(Collectors.joining(", "));
 	}
 
-	public String advice(ReportView.Notice notice) {
-		Map<String, String> fix = (notice.fix() != null) ? differing(Stream.of(notice.fix().query().split("&"))
-			.map((pair) -> pair.split("="))
-			.filter((pair) -> pair.length == 2)
-			.collect(Collectors.toMap((pair) -> pair[0], (pair) -> pair[1]))) : Map.of();
-		String text = LABEL.matcher((notice.message() + " " + notice.change()).strip())
-			.replaceAll((label) -> Matcher.quoteReplacement(option(label.group(1), fix)));
-		return (fix.isEmpty() || text.contains(pairs(fix))) ? text + notice.inReturn()
-				: text + notice.inReturn() + " In answers.yaml: " + pairs(fix);
+	public Offers offers() {
+		return new Offers(this.view).withRemedies()
+			.withTopics()
+			.withFixes(this.view.blockers())
+			.withFixes(this.view.brief().allRisks())
+			.withLayers();
+	}
+
+	public String advice(ReportView.Notice notice, Offers offers) {
+		Map<String, String> fix = (notice.fix() != null) ? differing(Offer.answers(notice.fix().query())) : Map.of();
+		return LABEL.matcher((notice.message() + " " + offers.advice(notice)).strip())
+			.replaceAll((label) -> Matcher.quoteReplacement(option(label.group(1), fix))) + offers.text(notice);
 	}
 
 	/**

@@ -190,8 +190,8 @@ final class KeyResults {
 			return new ReportView.Tile("outage", about, bound.words(),
 					limit + (lost.unbounded() ? lost.how() : Messages.text("miss.own-delay.because")), kept);
 		}
-		String measured = lost.runs().isEmpty() ? "Not measured with these settings." : "Measured%s: %s."
-			.formatted(lost.earlierFiles() ? " with earlier files" : "", OutageFigures.measured(lost));
+		String measured = lost.runs().isEmpty() ? "Not measured with these settings." : Messages
+			.text(lost.earlierFiles() ? "tile.measured-earlier" : "tile.measured", OutageFigures.measured(lost));
 		return new ReportView.Tile("outage", about, Messages.text("tile.about", bound.typical()), limit + measured,
 				kept, Message.of("tile.worst-case", bound.seconds()));
 	}
@@ -212,7 +212,8 @@ final class KeyResults {
 			@Nullable Boolean kept) {
 		Answers answers = plan.advice().answers();
 		String assumed = " " + Messages.text("tile.repairs." + answers.option("team"))
-				+ (plan.shape().addOns().monitoring() ? "" : " " + Messages.text("tile.own-monitoring"));
+				+ (plan.shape().addOns().monitoring() ? "" : " " + Messages.text("tile.own-monitoring")) + " "
+				+ basis(year);
 		String otherwise = shared.filter((one) -> year.fits() && !one.fits())
 			.map((one) -> " Only " + one.percent() + "% if hosts share hardware.")
 			.orElse("");
@@ -222,6 +223,19 @@ final class KeyResults {
 						: "") + assumed)
 					.strip(),
 				kept);
+	}
+
+	/** An average hides that one long repair can use up a year's budget. */
+	private static Message basis(Availability year) {
+		Message basis = Message
+			.of((year.peopleSeconds() > year.machineSeconds()) ? "tile.mostly-repairs" : "tile.assumed-rates");
+		if (year.budgetSeconds() == 0) {
+			return basis;
+		}
+		long years = year.yearsMissed();
+		String target = year.target() + "%";
+		return basis
+			.then((years == 0) ? Message.of("tile.years.hardly", target) : Message.of("tile.years", years, target));
 	}
 
 	/** "Why this design" shows the limits that the user didn't set. */

@@ -2,6 +2,7 @@ package dev.pghaadvisor.report;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -27,6 +28,13 @@ public final class Markdown {
 		StringOutput output = new StringOutput();
 		ENGINE.render(template + ".jte", value, output);
 		return output.toString();
+	}
+
+	/** Renders a template as one line of plain text. */
+	static String line(String template, Map<String, Object> values) {
+		StringOutput output = new StringOutput();
+		ENGINE.render(template + ".jte", values, output);
+		return String.join(" ", output.toString().lines().filter((line) -> !line.isBlank()).toList());
 	}
 
 	static String render(String template, Object value) {

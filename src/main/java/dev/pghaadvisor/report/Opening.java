@@ -19,6 +19,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
@@ -82,10 +83,18 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 			.or(() -> deciding.map((one) -> recommendation.explanation()
 				.lead(one)
 				.map((lead) -> ReportView.ofRule(one.rule(), "lead", lead))
-				.orElse(Arguments.because(one))))
+				.orElseGet(() -> withoutLead(one))))
 			// One typed host leaves no rule that takes a side.
 			.or(() -> advice.given().filter((any) -> single).map(Message::plain))
 			.orElse(Message.of("reason.tie"));
+	}
+
+	/** The figures of a contest between the designs are in "Why this design". */
+	private static Message withoutLead(Finding deciding) {
+		return (deciding.effect() instanceof Effect.Prevail)
+				? Message.of("reason." + deciding.rule(),
+						Message.of("requirement." + deciding.answers().keySet().iterator().next()))
+				: Arguments.because(deciding);
 	}
 
 	/**

@@ -1,9 +1,7 @@
 package dev.pghaadvisor.report;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -19,7 +17,6 @@ import dev.pghaadvisor.plan.settings.WriteLoad;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
-import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -44,14 +41,13 @@ public record Order(long count, Message kind, Message size) {
 		return order;
 	}
 
-	/** The order's total, and what its sizes and counts follow from. */
+	/** The order's total, and what its sizes follow from. */
 	static List<Message> sizing(ClusterPlan plan) {
 		boolean stated = plan.inventory().find(InventoryFields.DATABASE_SIZE_GB).isPresent();
 		return Stream
 			.of(Message.of("order.in-total", total(newMachines(plan))), existingServer(plan),
 					Message.of(stated ? "order.stated-size" : "order.size-assumed", plan.databaseGb(),
-							plan.advice().answers().get(WriteLoad.CHOICE).peak()),
-					reasons(plan))
+							plan.advice().answers().get(WriteLoad.CHOICE).peak()))
 			.filter((one) -> !one.equals(Message.NONE))
 			.toList();
 	}
@@ -70,26 +66,6 @@ public record Order(long count, Message kind, Message size) {
 			all.set(0, all.get(0).oneFewer());
 		}
 		return all.stream().filter((one) -> one.count() > 0).toList();
-	}
-
-	/** Why we recommend each machine beyond three. */
-	private static Message reasons(ClusterPlan plan) {
-		Nodes nodes = plan.shape().nodes();
-		Answers answers = plan.advice().answers();
-		Map<String, Boolean> reasons = new LinkedHashMap<>();
-		reasons.put(answers.is("sites", "two-and-witness") ? "site-pairs"
-				: plan.shape().hasReportingReplica() ? "reports" : "spare", nodes.databases() > 3);
-		reasons.put("voters", nodes.etcdMembers() > 3);
-		reasons.put("etcd", hasOwnHosts(nodes, Role.ETCD));
-		reasons.put((answers.is("network", "routed") && plan.shape().entry() == ClientAccess.KEEPALIVED) ? "subnet"
-				: "haproxy", hasOwnHosts(nodes, Role.HAPROXY));
-		reasons.put("standby", OtherSite.of(plan).isPresent() && answers.is("sites", "two", "distant"));
-		reasons.put("backup-host", plan.shape().extraBackupHost());
-		return reasons.entrySet()
-			.stream()
-			.filter((one) -> one.getValue() && plan.advice().given().isEmpty())
-			.map((one) -> Message.of("why-hosts." + one.getKey()))
-			.reduce(Message.NONE, Message::then);
 	}
 
 	static boolean hasOwnHosts(Nodes nodes, Role role) {

@@ -45,6 +45,10 @@ public record ReportLinks(boolean online, boolean posted, Map<String, String> ca
 		return link(query, query.matches("(.*&)?design=.*") ? Built.FIELDS : List.of());
 	}
 
+	public String to(Offer offer) {
+		return (offer.kind() == Offer.Kind.DESIGN) ? advice(offer.query()) : remedy(offer.query());
+	}
+
 	/** The link to a topic's questions. */
 	public String questions(String query, String topic) {
 		return link(query, List.of()).replaceFirst("/advice", "/advisor") + "#topic-" + topic;

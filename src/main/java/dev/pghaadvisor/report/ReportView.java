@@ -81,7 +81,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		@Nullable DesignReasons designReasons, @Nullable Drawing drawing) implements Report {
 
 	/** The current schema version. */
-	static final int SCHEMA = 17;
+	static final int SCHEMA = 18;
 
 	/** The option for "I don't know". */
 	private static final String UNKNOWN = "unknown";
@@ -342,13 +342,16 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	 * (since schema 12)
 	 * @param sharedRemedy the remedy of the requirement that the warning is about, if it
 	 * replaces the warning's own (since schema 13)
+	 * @param repeats whether a verdict says the same, so that only the details list it
+	 * (since schema 18)
 	 */
 	public record Notice(String rule, String message, String because, String change, List<RuleSource> sources,
 			Boolean missed, String harm, @Nullable Fix fix, String kind, @Nullable Words words,
-			@Nullable Remedy sharedRemedy) {
+			@Nullable Remedy sharedRemedy, Boolean repeats) {
 
 		/** Fills in the fields that older stored reports lack. */
 		public Notice {
+			repeats = Boolean.TRUE.equals(repeats);
 			missed = (missed != null) ? missed : Boolean.FALSE;
 			harm = (harm != null) ? harm : (rule.equals("plain-text-as-asked") ? Harm.GRAVE : Harm.MODERATE).id();
 			kind = (kind != null) ? kind : Finding.Kind.ofRule(rule).id();
@@ -367,14 +370,6 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 				return this.sharedRemedy.words();
 			}
 			return (this.words != null) ? this.words.change() : ofRule(this.rule, "change", this.change);
-		}
-
-		/**
-		 * What the fix gives up, as a sentence to append, unless the change already says
-		 * it.
-		 */
-		public String inReturn() {
-			return (this.fix != null && this.sharedRemedy == null) ? Remedy.inReturn(this.fix.givesUp()) : "";
 		}
 
 		boolean has(Harm level) {

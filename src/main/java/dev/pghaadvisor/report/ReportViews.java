@@ -187,10 +187,11 @@ final class ReportViews {
 		Map<String, String> change = warning.effect().fix();
 		Advice advice = recommendation.advice();
 		Remedy shared = recommendation.explanation().remedy(warning).orElse(null);
+		boolean repeats = recommendation.explanation().repeatsAVerdict(warning);
 		if (shared != null) {
-			return notice(warning, shared, fix(shared.answers(), advice, shared.givesUp()));
+			return notice(warning, repeats, shared, fix(shared.answers(), advice, shared.givesUp()));
 		}
-		return notice(warning, null,
+		return notice(warning, repeats, null,
 				!isOffered(change, advice) ? null
 						: recommendation.explanation()
 							.tradeOff(warning)
@@ -208,14 +209,15 @@ final class ReportViews {
 	}
 
 	static ReportView.Notice notice(Finding finding, Advice advice) {
-		return notice(finding, null, fix(finding.effect().fix(), advice, List.of()));
+		return notice(finding, false, null, fix(finding.effect().fix(), advice, List.of()));
 	}
 
-	private static ReportView.Notice notice(Finding finding, @Nullable Remedy shared, ReportView.@Nullable Fix fix) {
+	private static ReportView.Notice notice(Finding finding, boolean repeats, @Nullable Remedy shared,
+			ReportView.@Nullable Fix fix) {
 		return new ReportView.Notice(finding.rule(), finding.message(), finding.because(),
 				(shared != null) ? shared.inYaml() : finding.change(), finding.sources(),
 				finding.effect() instanceof Effect.Miss, finding.effect().harm().id(), fix, finding.kind().id(),
-				finding.words(), shared);
+				finding.words(), shared, repeats);
 	}
 
 	static ReportView.@Nullable Fix fix(Map<String, String> change, Advice advice, List<Message> givesUp) {

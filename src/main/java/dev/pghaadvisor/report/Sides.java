@@ -15,6 +15,7 @@ import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.text.Messages;
 
 /**
@@ -43,7 +44,14 @@ final class Sides {
 				design == cluster.plan().shape().design(), shape.nodes().hosts(), parts(shape.nodes(), shape.entry()),
 				Wording.entryPoint(design, shape.entry()), SurvivalClaims.english(claims.survives()),
 				SurvivalClaims.english(claims.doesNotSurvive()), gains(cluster), outages, forecast.measured(),
-				Messages.text("outage.whose"));
+				whose(forecast).english());
+	}
+
+	/** The outage's tile already says so if its own runs are from an earlier release. */
+	private static Message whose(DesignForecast forecast) {
+		boolean unsaid = !forecast.leaderFailure().earlierFiles()
+				&& forecast.forecasts().stream().anyMatch((one) -> one.earlierFiles() && !one.runs().isEmpty());
+		return Message.of("outage.whose").then(unsaid ? Message.of("outage.earlier-release") : Message.NONE);
 	}
 
 	private static List<String> gains(Assessment cluster) {

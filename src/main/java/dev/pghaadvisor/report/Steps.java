@@ -77,6 +77,9 @@ final class Steps {
 		if (KeptServer.of(plan).isPresent()) {
 			return Message.of("step.join-old-server");
 		}
+		if (KeptServer.obstacle(plan).isEmpty()) {
+			return Message.of("step.mark-old-server");
+		}
 		return Message.of((plan.shape().single() || plan.advice().answers().is("existing-data", "managed"))
 				? "step.keep-old-server" : "step.reuse-old-server");
 	}

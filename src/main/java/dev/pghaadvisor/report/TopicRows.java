@@ -17,7 +17,7 @@ import dev.pghaadvisor.questionnaire.Answer;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Section;
-import dev.pghaadvisor.report.DesignReasons.Offer;
+import dev.pghaadvisor.report.DesignReasons.OtherCluster;
 import dev.pghaadvisor.report.DesignReasons.Stance;
 import dev.pghaadvisor.report.DesignReasons.Topic;
 import dev.pghaadvisor.rules.Advice;
@@ -66,8 +66,7 @@ final class TopicRows {
 		List<Finding> lost = in(topic, this.overruled);
 		List<Message> follows = new ArrayList<>();
 		lost.forEach((finding) -> follows.add(Arguments.because(finding)));
-		if (!lost.isEmpty()) {
-			follows.add(Message.of("row.design.overruled." + overruledBy()));
+		if (!lost.isEmpty() && isFirstOverruled(topic)) { follows.add(Message.of("row.design.overruled." + overruledBy()));
 		}
 		own.forEach((finding) -> follows.add(Arguments.because(finding)));
 		this.effects.lines()
@@ -88,7 +87,12 @@ final class TopicRows {
 		return this.arguments.topic(question) == topic;
 	}
 
-	private String overruledBy() {
+	/** Every topic is overruled for the same reason, so only the first gives it. */
+private boolean isFirstOverruled(Section topic) {
+return this.answers.questionnaire().sections().stream().takeWhile((earlier) -> earlier != topic).allMatch((earlier) -> in(earlier, this.overruled).isEmpty());
+}
+
+private String overruledBy() {
 		Advice advice = this.plan.advice();
 		if (advice.ruled() == Design.FULL) {
 			return "by-full";
@@ -99,12 +103,12 @@ final class TopicRows {
 		return this.answers.is("drivers", "multi-host") ? "by-drivers" : "by-simple";
 	}
 
-	private List<Offer> offersIn(Section topic) {
+	private List<OtherCluster> offersIn(Section topic) {
 		return this.effects.alternatives()
 			.stream()
 			.filter((one) -> isIn(topic, one.question()))
 			.map(DecisionEffects.Alternative::remedy)
-			.map((remedy) -> new Offer(remedy,
+			.map((remedy) -> new OtherCluster(remedy,
 					Objects.requireNonNull(ReportViews.fix(remedy.answers(), this.plan.advice(), remedy.givesUp()))))
 			.toList();
 	}
@@ -112,7 +116,7 @@ final class TopicRows {
 	private List<Said> answersIn(Section topic) {
 		return this.answers.all()
 			.stream()
-			.map((answer) -> this.answers.unadjusted(answer.question().id()))
+			.map((answer) -> this.answers.statedOrChosen(answer.question().id()))
 			.filter((answer) -> isShown(answer) && isIn(topic, answer.question().id()))
 			.map(this::said)
 			.toList();
@@ -122,7 +126,8 @@ final class TopicRows {
 	private boolean isShown(Answer answer) {
 		String question = answer.question().id();
 		boolean usual = answer.option().id().equals(answer.question().defaultOption());
-		if (MAIN.contains(question) || (!usual && question.equals(HostsAvailable.CHOICE.id()))) {
+		if (MAIN.contains(question)
+				|| (!usual && this.answers.isAsked(question) && question.equals(HostsAvailable.CHOICE.id()))) {
 			return true;
 		}
 		return Stream.concat(this.counted.stream(), this.overruled.stream())

@@ -54,7 +54,8 @@ final class RuleReader {
 	/** YAML binding of a rule. */
 	record WrittenRule(String id, @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, List<String>> when, Then then,
 			String because, Optional<String> lead, List<String> sources, Optional<Boolean> onlyWithPlaybooks,
-			Optional<String> denies, Optional<Boolean> losesCommits, Optional<Boolean> normalInALab) {
+			Optional<String> denies, Optional<String> repeats, Optional<Boolean> losesCommits,
+			Optional<Boolean> normalInALab) {
 
 	}
 
@@ -171,6 +172,7 @@ final class RuleReader {
 			}
 		}));
 		written.denies().ifPresent((question) -> knows(entry, "question", question, this.options.keySet()));
+		written.repeats().ifPresent((question) -> knows(entry, "question", question, this.options.keySet()));
 		List<RuleSource> cited = sources(entry, written.sources());
 		if (effects.isEmpty()) {
 			this.yaml.problem(entry, "This rule has no effect: add one under 'then'");
@@ -178,7 +180,7 @@ final class RuleReader {
 		else if (!cited.isEmpty()) {
 			this.rules.add(new Rule(written.id(), this.yaml.file(entry), when, designs, failover, effects,
 					written.because(), written.lead(), cited,
-					new WarningTraits(written.onlyWithPlaybooks().orElse(false), written.denies(),
+					new WarningTraits(written.onlyWithPlaybooks().orElse(false), written.denies(), written.repeats(),
 							written.losesCommits().orElse(false), written.normalInALab().orElse(false))));
 		}
 	}

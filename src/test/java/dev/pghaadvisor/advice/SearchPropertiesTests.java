@@ -2,6 +2,7 @@ package dev.pghaadvisor.advice;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.advice.layout.Standing;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.advice.planner.Planner;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Survival;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.settings.Watchdog;
@@ -147,6 +149,36 @@ class SearchPropertiesTests {
 		steps(Recommendations.answers("derive=all&" + query), need,
 				(lax, strict) -> isStrongerSomewhere(lax, strict) && !isStrongerSomewhere(strict, lax));
 		assertThat(this.wrong).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "rto", "rpo", "availability" })
+	void aStricterLimitNeverWorsensItsFigureOnTheSameMachines(String limit) {
+		Random random = SeededAnswers.random(20270122);
+		Stream<Map<String, String>> known = Stream
+			.of("network=aws", "network=azure", "network=gcp", "network=other-cloud",
+					"sites=two&criticality=internal&rpo=zero")
+			.map((query) -> Recommendations.answers("derive=all&" + query));
+		Stream.concat(known, Stream.generate(() -> SeededAnswers.next(random)).limit(Sweep.cases(8, 300)))
+			.forEach((asked) -> {
+				Map<Integer, Double> byMachines = new HashMap<>();
+				each(asked, limit).forEach((answers) -> trial(answers).ifPresent((trial) -> {
+					double figure = figure(trial.assessment(), limit);
+					Double laxer = byMachines.put(trial.machines(), figure);
+					if (laxer != null && figure > laxer) {
+						this.wrong.add(laxer + " became " + figure + " for " + answers);
+					}
+				}));
+			});
+		assertThat(this.wrong).isEmpty();
+	}
+
+	private static double figure(Assessment cluster, String limit) {
+		return switch (limit) {
+			case "rto" -> cluster.outage().unbounded() ? Double.POSITIVE_INFINITY : cluster.outage().seconds();
+			case "rpo" -> cluster.shape().single() ? Double.POSITIVE_INFINITY : cluster.loss().seconds();
+			default -> 100 - Double.parseDouble(cluster.availability().percent());
+		};
 	}
 
 	private static boolean isStrongerSomewhere(Trial one, Trial other) {

@@ -90,4 +90,13 @@ class AvailabilityTests {
 				Assumptions.usual(shape, Team.DBA_ON_CALL, FailureDomains.UNKNOWN, ServerLoss.UNARCHIVED_WAL));
 	}
 
+	@Test
+	void aYearAlsoMissesItsTargetThroughSeveralShorterRepairs() {
+		// Two or more events at a rate of one a year: 1 - 2/e.
+		Availability.Term repair = new Availability.Term("A repair", 1, 2000, true);
+		assertThat(new Availability("99.99", 3153, List.of(repair)).yearsMissed()).isEqualTo(26);
+		Availability.Term restart = new Availability.Term("A restart", 400, 10, false);
+		assertThat(new Availability("99.99", 3153, List.of(restart)).yearsMissed()).isEqualTo(100);
+	}
+
 }

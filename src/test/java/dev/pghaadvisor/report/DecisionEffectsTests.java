@@ -86,8 +86,8 @@ class DecisionEffectsTests {
 			boolean rowCallsForFull = rows(after).stream()
 				.anyMatch((row) -> row.decides() && row.stance().endsWith("full"));
 			assertThat(rowCallsForFull).as(change).isEqualTo(after.advice().design() == Design.FULL);
-			assertThat(rows(after).stream().map(Topic::result).toList()).as(change)
-				.isNotEqualTo(rows(before).stream().map(Topic::result).toList());
+			assertThat(rows(after).stream().map(Topic::label).toList()).as(change)
+				.isNotEqualTo(rows(before).stream().map(Topic::label).toList());
 		}
 	}
 
@@ -106,13 +106,13 @@ class DecisionEffectsTests {
 			criticality=business                     | 1 | pg-ha-strict                   | Either
 			sites=two                                | 3 | gets one standby server        | Either
 			criticality=mission-critical&network=aws | 0 | your load balancer already     | Favours full, overruled
-			network=aws&rto=45s                      | 1 | without HAProxy                | Needs full (decides)
-			drivers=multi-host                       | 4 | Multi-host drivers             | Simple is enough (decides)
+			network=aws&rto=45s                      | 1 | without HAProxy                | Decides for full
+			drivers=multi-host                       | 2 | Multi-host drivers             | Decides for simple
 			""")
 	void aRowSaysWhatItsAnswersDid(String query, int row, String effect, String result) {
 		Topic topic = rows(consult(query)).get(row);
 		assertThat(topic.consequence()).contains(effect);
-		assertThat(topic.result()).isEqualTo(result);
+		assertThat(topic.label()).hasToString(result);
 	}
 
 	@Test

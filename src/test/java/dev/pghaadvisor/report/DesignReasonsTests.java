@@ -84,7 +84,8 @@ class DesignReasonsTests {
 				assertThat(topic.stance().endsWith("full")).isEqualTo(full);
 				assertThat(topic.stance()).isNotEqualTo("either");
 				if (topic.stance().startsWith("needs-")) {
-					assertThat(topic.follows()).contains(view.opening().reason());
+					assertThat(topic.rules())
+						.anyMatch((rule) -> view.opening().reason().key().equals("reason." + rule));
 					return;
 				}
 				// A platform without files for a standby has a reason of its own.
@@ -159,9 +160,10 @@ class DesignReasonsTests {
 		assertThat(view.opening().reason()).hasToString("Our standard puts HAProxy in front of a SAN.");
 		Topic environment = view.designReasons().topics().get(4);
 		assertThat(environment.said()).contains("What storage do the database hosts have? SAN");
-		assertThat(environment.consequence() + environment.result())
+		assertThat(environment.consequence() + environment.label())
 			.startsWith("Our standard puts HAProxy in front of a SAN.")
-			.endsWith("Requires full (decides)");
+			.endsWith("Decides for full");
+		assertThat(environment.stance()).isEqualTo("requires-full");
 	}
 
 	private static Report view(String query) {

@@ -142,7 +142,7 @@ class DocumentsTests {
 
 	private static ReportView hostile(ReportView view) {
 		ReportView.Notice notice = new ReportView.Notice("rule", HOSTILE, HOSTILE, HOSTILE, List.of(), true, "grave",
-				new ReportView.Fix(HOSTILE, HOSTILE, List.of(Message.plain(HOSTILE))), "risk", null, null);
+				new ReportView.Fix(HOSTILE, HOSTILE, List.of(Message.plain(HOSTILE))), "risk", null, null, false);
 		Message text = Message.plain(HOSTILE);
 		ReportView.Machine machine = new ReportView.Machine(HOSTILE, HOSTILE, List.of(HOSTILE), HOSTILE);
 		return new ReportView(view.schema(), view.design(), HOSTILE, HOSTILE, HOSTILE, HOSTILE, HOSTILE,
@@ -157,11 +157,12 @@ class DocumentsTests {
 						3, Map.of()),
 				new Decision(
 						List.of(new Decision.Verdict(HOSTILE, Message.plain(HOSTILE), "missed", Message.plain(HOSTILE),
-								null, notice.fix(), new Said(Message.plain(HOSTILE), true), false, "missed")),
+								null, notice.fix(), new Said(Message.plain(HOSTILE), true), false, "missed", text)),
 						view.decision().order(), List.of(Message.plain(HOSTILE)), List.of(), null,
 						List.of(Message.plain(HOSTILE)), null, List.of(Message.plain(HOSTILE)),
 						new HaproxyAnswer(true, Message.plain(HOSTILE), Message.plain(HOSTILE),
-								List.of(new HaproxyAnswer.Flip(Message.plain(HOSTILE), Map.of(), HOSTILE)),
+								List.of(new HaproxyAnswer.Flip(Message.plain(HOSTILE), Map.of(), HOSTILE,
+										notice.fix())),
 								Message.plain(HOSTILE)),
 						null, List.of(text)),
 				null, view.replay(),
@@ -171,7 +172,7 @@ class DocumentsTests {
 				new Opening(text, List.of(text), text, text, text, text),
 				new DesignReasons(List.of(new DesignReasons.Topic(HOSTILE, HOSTILE, List.of(),
 						List.of(new Said(text, true)), List.of(text), List.of(), "either", true,
-						List.of(new DesignReasons.Offer(new Remedy(text, Map.of(), List.of(text)),
+						List.of(new DesignReasons.OtherCluster(new Remedy(text, Map.of(), List.of(text)),
 								new ReportView.Fix(HOSTILE, HOSTILE, List.of(text)))))),
 						text, true, HOSTILE),
 				new Drawing(List.of(machine), text, true, text));

@@ -128,10 +128,8 @@ class StandbyAndSizeTests {
 	void hostsThatBuyNothingAreDroppedOrNamed() {
 		assertThat(consult("criticality=internal&workload=small&availability=99.99", Map.of()).plan().hosts())
 			.hasSize(3);
-		assertThat(view("criticality=revenue").decision().layers().line()).contains("layers: separate",
-				"9 machines instead of 4");
-		assertThat(view("network=routed").decision().layers().line()).contains("etcd neither")
-			.doesNotContain("HAProxy");
+		assertThat(layers(view("criticality=revenue"))).contains("layers: separate", "9 machines instead of 4");
+		assertThat(layers(view("network=routed"))).contains("etcd neither").doesNotContain("HAProxy");
 		assertThat(view("hosts=three").decision().layers()).isNull();
 	}
 
@@ -169,6 +167,10 @@ class StandbyAndSizeTests {
 		Map<String, String> answers = new HashMap<>(Recommendations.answers(query));
 		answers.put("derive", "all");
 		return ADVISOR.consult(answers, inventory);
+	}
+
+	private static String layers(Report view) {
+		return view.brief().offers().text(view.decision().layers());
 	}
 
 }

@@ -92,6 +92,22 @@ class StoredSchemasTests {
 	}
 
 	@Test
+	void schemaEighteenShowsEachOfferOnceWithItsCosts() {
+		assertThat(new String(this.writer.html(stored("18").view()), StandardCharsets.UTF_8))
+			.containsOnlyOnce("Put a witness in a third site")
+			.contains("In return:", "Not met")
+			.doesNotContain("Add a small witness");
+	}
+
+	@Test
+	void aVerdictThatStoresNoOtherStatusKeepsItsOwn() {
+		String json = fixture("schema-16.json").replaceFirst("\"status\": ?\"met\"", "\"status\":\"consequence\"");
+		ReportView view = JsonMapper.shared().readValue(json, ReportView.class);
+		assertThat(view.withReleasedStatuses().decision().requirements()).isEqualTo(view.decision().requirements())
+			.anyMatch((verdict) -> verdict.status().equals("consequence"));
+	}
+
+	@Test
 	void aReportShowsTheReplayThatWasStoredWithIt() {
 		String json = fixture("schema-13.json").replaceFirst("\"recorded\": ?\"[\\d-]+\"",
 				"\"recorded\":\"2001-02-03\"");

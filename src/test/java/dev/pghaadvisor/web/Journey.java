@@ -121,7 +121,7 @@ final class Journey {
 	private void takeOffer() {
 		toStep(2);
 		if (!this.expected.offerTaken()) {
-			this.tab.follow(".urgent [data-offer]");
+			this.tab.follow(".urgent + .offer [data-offer]");
 			arrive(new Expected(this.expected.hosts(), this.expected.fields(), true));
 		}
 	}

@@ -83,11 +83,30 @@ class ReadingIT extends BrowserTest {
 		Page reader = open(desktop());
 		reader.navigate(author.url());
 		assertThat(reader.innerText("main"))
-			.containsSubsequence("Proposed by: Platform team", "Created on", "with Ansible", "Change the answers",
-					"We recommend the full design", "Debian 13", "Meets 4 of 4 requirements", "Why this design",
-					"You need", "You get", "What to order", "Main risks", "A single server", "If etcd is unreachable",
-					"Open decisions", "etcd records the current leader", "Share this link")
+			.containsSubsequence("Proposed by: Platform team", "Created on", "We recommend the full design",
+					"Debian 13", "A single server", "Meets 4 of 4 requirements", "with Ansible", "Change the answers",
+					"Why this design", "You need", "You get", "What to order", "Main risks", "If etcd is unreachable",
+					"Open decisions", "etcd records the current leader", "View the configs", "Share this link")
 			.containsOnlyOnce("Share this link");
+		reader.setViewportSize(360, 740);
+		for (String part : List.of("#verdict", "#gain", "#requirements", "#zip", "#revise")) {
+			assertThat(reader.locator(part)).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "criticality=business", "rpo=zero&sites=two&team=none", "reporting=replica",
+			"hosts=one&read-scaling=now" })
+	void paperHasAllOfAnOfferOrNothingAndRepeatsNoSentence(String answers) {
+		Page page = open(desktop());
+		page.navigate("/advice?derive=all&" + answers);
+		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
+		assertThat(page.locator(".offer:visible").all()).isNotEmpty()
+			.allSatisfy((offer) -> assertThat(offer.innerText()).isEqualToIgnoringWhitespace(offer.textContent()));
+		// Both designs can have the same cell.
+		page.evaluate("() => document.querySelector('.why-this')?.remove()");
+		assertThat(page.innerText("main").split("(?<=[.]) |[\\n\\t]")).filteredOn((sentence) -> sentence.endsWith("."))
+			.doesNotHaveDuplicates();
 	}
 
 	@Test

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.advice.layout;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,14 @@ import org.springframework.util.function.SingletonSupplier;
  * planned in full once it would win.
  */
 public final class Trial {
+
+	/** The outage bound differs by this much between entry points alone. */
+	public static final int SAME_OUTAGE_SECONDS = 3;
+
+	/**
+	 * A cluster that misses one of these often misses the later ones for the same reason.
+	 */
+	private static final List<String> CAUSE_TO_EFFECT = List.of("sites", "host-failures", "rpo", "rto", "availability");
 
 	/** Another design or entry point moves the longest outage by less than this. */
 	private static final int DESIGN_SECONDS = 14;
@@ -97,14 +106,43 @@ public final class Trial {
 	}
 
 	/**
-	 * A requirement that the other cluster leaves unmet, and whose verdict differs here.
+	 * The most basic requirement that the other cluster leaves unmet, and whose verdict
+	 * differs here.
 	 */
 	public String gainOver(Trial other) {
 		return other.unmet()
 			.stream()
 			.filter((question) -> statuses().get(question) != other.statuses().get(question))
-			.findFirst()
+			.min(Comparator.comparing(CAUSE_TO_EFFECT::indexOf))
 			.orElse("host-failures");
+	}
+
+	/**
+	 * Returns whether both clusters miss the outage limit, and this one is clearly faster
+	 * or would meet a limit that the other doesn't.
+	 */
+	public boolean comesCloserThan(Trial other) {
+		if (!isTooSlow() || !other.isTooSlow() || isLessDurableThan(other)) {
+			return false;
+		}
+		return this.assessment.outage().seconds() + SAME_OUTAGE_SECONDS < other.assessment.outage().seconds()
+				|| limitsMissed() < other.limitsMissed();
+	}
+
+	/**
+	 * Returns false if no cluster on these machines could come closer to a missed outage
+	 * limit.
+	 */
+	public boolean mightComeCloser() {
+		return isTooSlow() && (limitsMissed() > 1 || sketch().shape().entry().balanced());
+	}
+
+	private boolean isTooSlow() {
+		return !meets("rto") && !this.assessment.outage().unbounded();
+	}
+
+	private long limitsMissed() {
+		return Shortfalls.outageLimitsBelow(this.assessment.outage().seconds());
 	}
 
 	/** A question without a verdict asks for nothing, so it is met. */
@@ -150,8 +188,7 @@ public final class Trial {
 	 */
 	public boolean mightDependOnDesign() {
 		Answers answers = sketch().advice().answers();
-		boolean closeToLimit = this.assessment.outage().seconds() + DESIGN_SECONDS > Shortfalls.allowedOutage(answers)
-				&& Requirements.isWithinReach("rto", this.assessment);
+		boolean closeToLimit = this.assessment.outage().seconds() + DESIGN_SECONDS > Shortfalls.allowedOutage(answers);
 		return closeToLimit || !answers.is("read-scaling", "none");
 	}
 

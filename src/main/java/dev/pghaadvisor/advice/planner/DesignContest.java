@@ -51,6 +51,9 @@ record DesignContest(Intent intent, Layouts favoured, Search search) {
 		if (meetsMore(challenger, known) && challenger.isSound()) {
 			return Optional.of(winByNeed(rival, challenger, known));
 		}
+		if (challenger.comesCloserThan(known) && challenger.isSound()) {
+			return Optional.of(winBySeconds(rival, challenger, known));
+		}
 		if (savesMachines(challenger, known) && challenger.isSound()) {
 			return Optional.of(winByMachines(rival, challenger, favourite, known));
 		}
@@ -60,7 +63,7 @@ record DesignContest(Intent intent, Layouts favoured, Search search) {
 	/** Most requests end here, which saves them a second search. */
 	private static boolean isUnbeatable(Trial favourite) {
 		return favourite.nodes().hosts() <= SMALLEST_CLUSTER && !favourite.mightImprove()
-				&& favourite.meets("read-scaling") && favourite.meets("routing")
+				&& !favourite.mightComeCloser() && favourite.meets("read-scaling") && favourite.meets("routing")
 				&& (favourite.meets("availability") || !favourite.isCloseToAvailabilityTarget());
 	}
 
@@ -100,6 +103,12 @@ record DesignContest(Intent intent, Layouts favoured, Search search) {
 			reason = Message.of("contest.outage." + rival.design().id(), outage.seconds());
 		}
 		return upset("design-meets-more-requirements", rival, new Cause.ByNeed(need, loser), reason);
+	}
+
+	private static Upset winBySeconds(Layout rival, Trial winner, Trial loser) {
+		Message reason = Message.of("contest.closer." + rival.design().id(), winner.assessment().outage().seconds(),
+				loser.assessment().outage().seconds());
+		return upset("design-comes-closer", rival, new Cause.ByNeed("rto", loser), reason);
 	}
 
 	/** The deciding need is the one that made the favourite grow. */

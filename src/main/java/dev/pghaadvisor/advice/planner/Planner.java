@@ -29,8 +29,9 @@ import dev.pghaadvisor.rules.RuleBook;
  * the first candidate that meets the most needs, as {@link Standing} counts them.
  * Candidates start with the size that the rules name, and then grow.
  * <li>The other design wins the {@link DesignContest} if it meets more needs on as many
- * machines, or the same needs on fewer. It can't beat a design that a rule requires, or
- * win by saving hosts that a rule adds on purpose.
+ * machines, or the same needs on fewer. It also wins by coming closer to an outage limit
+ * that both miss. It can't beat a design that a rule requires, or win by saving hosts
+ * that a rule adds on purpose.
  * <li>If the request asks for a design, it gets that design's best cluster instead.
  * </ol>
  *

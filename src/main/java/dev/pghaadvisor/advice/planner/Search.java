@@ -84,7 +84,8 @@ final class Search {
 		if (!winner.nodes().equals(loser.nodes())) {
 			recorded = recorded.because(Subject.MACHINES, need);
 		}
-		if (!winner.sketch().synchronous().equals(loser.sketch().synchronous())) {
+		if (winner.sketch().synchronous().on() != loser.sketch().synchronous().on()
+				|| winner.sketch().synchronous().strict() != loser.sketch().synchronous().strict()) {
 			recorded = recorded.because(Subject.REPLICATION, need);
 		}
 		if (best.shape().addOns().backups() != usual.shape().addOns().backups()) {

@@ -2,12 +2,10 @@ package dev.pghaadvisor.web.wizard;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.report.HaproxyAnswer;
 import dev.pghaadvisor.report.Report;
 import dev.pghaadvisor.report.ReportLinks;
 import dev.pghaadvisor.report.ReportWriter;
@@ -53,10 +51,6 @@ class AdvicePage {
 		model.addAttribute("sharing", new Sharing(draft.table().fields()));
 		model.addAttribute("fit", Fit.of(draft.assumptions().carried().get(FactsCode.PARAMETER), recommendation));
 		model.addAttribute("view", view);
-		// Evaluated on demand, because the wizard doesn't show the suggested changes.
-		Predicate<HaproxyAnswer.Flip> costly = (flip) -> this.advisor.missed(
-				given.answers().inSameVersion(flip.answers()), draft.assumptions().typed()) > recommendation.missed();
-		model.addAttribute("costly", costly);
 		model.addAttribute("assumptions", draft.assumptions());
 		model.addAttribute("usualLink", GivenAnswers.link("/advice", given.carried()));
 		model.addAttribute("hasBundle", recommendation.hasBundle());

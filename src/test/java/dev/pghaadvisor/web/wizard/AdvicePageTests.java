@@ -38,7 +38,7 @@ class AdvicePageTests {
 	void eachSuggestedChangeLinksToItsAdviceAndEachReasonToItsRule() {
 		assertThat(this.mvc.get().uri("/advice?criticality=internal")).bodyText()
 			.containsPattern(
-					"value=\"/advice\\?[a-z=&;0-9.-]*criticality=internal[^\"]*\"[^>]*>you read from replicas</button>");
+					"value=\"/advice\\?[a-z=&;0-9.-]*criticality=internal[^\"]*\"[^>]*>Set up reads from replicas</button>");
 		assertThat(this.mvc.get().uri("/advice/details?criticality=internal")).bodyText()
 			.contains("href=\"/rules?criticality=internal#internal-favours-simple\"");
 	}
@@ -46,12 +46,12 @@ class AdvicePageTests {
 	@Test
 	void flagsASuggestedChangeThatMissesARequirement() {
 		String address = "/advice?availability=99.99&read-scaling=now&rpo=zero&rto=45s";
-		assertThat(this.mvc.get().uri(address)).bodyText().contains("can list several hosts</button></span>");
+		assertThat(this.mvc.get().uri(address)).bodyText().contains("can list several hosts.</span>").doesNotContainPattern("several hosts[.]</span>.*The requirement");
 		assertThat(this.mvc.get().uri(address + "&drivers=single-host")).bodyText()
 			.as("behind a load balancer, these answers still get HAProxy")
-			.doesNotContain("run a load balancer</button>");
+			.doesNotContain("run a load balancer.");
 		assertThat(this.mvc.get().uri("/advice?criticality=internal&rto=60s")).bodyText()
-			.contains("you read from replicas</button> <small>(misses a requirement)</small>");
+			.containsPattern("you read from replicas[.]</span>.*The requirement “Outage” isn&#39;t met");
 	}
 
 	@Test

@@ -146,7 +146,7 @@ class LiveWizardIT extends BrowserTest {
 		answer(page, "criticality-lab");
 		assertThat(page.locator("#now-without-standby")).isVisible();
 		assertThat(page.locator("#suggested-backups")).hasText("Suggested: No backups");
-		assertThat(page.locator("#now-rto")).hasText("An hour from what an outage costs");
+		assertThat(page.locator("#now-rto")).hasText("An hour (our suggestion)");
 		assertThat(changed(page)).containsText("“Lab or test”");
 
 		page.locator("#now-rto").click();

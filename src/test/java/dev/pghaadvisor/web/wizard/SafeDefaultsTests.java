@@ -83,7 +83,7 @@ class SafeDefaultsTests {
 				.getResponse()
 				.getHeader(HttpHeaders.LOCATION)))
 			.bodyText()
-			.contains("Internal tool</span>", "Outages under an hour*</span>", "* Default answer");
+			.contains("<strong>Internal tool</strong>", ", Outages under an hour,", "the others are our defaults");
 		Answers wizard = Answers.of(this.advisor.questionnaire(), Map.of("derive", "all"));
 		assertThat(this.advisor.ruleBook()
 			.rules()

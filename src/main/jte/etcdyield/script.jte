@@ -9,14 +9,13 @@
 # timeout.
 set -u
 
-${host.curlToPatroni()} -fsS -o /dev/null -m 2 ${host.urls().patroni(host.address())}/primary 2>/dev/null || exit 0
-
 # Fields: endpoint, member, version, size, is leader, is learner, ...
 status() {
 	timeout 5 ${host.etcdctl()} --command-timeout=3s --endpoints="$1" -w simple endpoint status 2>/dev/null
 }
 
 [ "$(status ${host.urls().etcd(Urls.LOOPBACK)} | cut -d, -f5 | tr -d ' ')" = true ] || exit 0
+${host.curlToPatroni()} -fsS -o /dev/null -m 2 ${host.urls().patroni(host.address())}/primary 2>/dev/null || exit 0
 
 for peer in ${others}; do
 	answer=$(status "$peer") || continue

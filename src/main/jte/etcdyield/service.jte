@@ -1,6 +1,9 @@
+@param dev.pghaadvisor.bundle.HostView host
 [Unit]
 Description=Move etcd's leadership off the PostgreSQL leader
 After=etcd.service
+# On a replica, systemd then starts no process. A promotion removes this file.
+ConditionPathExists=!${host.postgresDataDir()}/standby.signal
 
 [Service]
 Type=oneshot

@@ -48,6 +48,13 @@ pools() {
 @endif
 @if(!host.direct())
 @template.keepalived.haproxy_checks(host = host)
+# reaches ADDRESS: passes if that member's Patroni answers. The first call takes the result from alive.
+reaches() {
+    known=@raw${first_member:-}@endraw first_member=
+    [ -z "$known" ] || return "$known"
+    ${curl} -sS -o /dev/null -m ${host.others(Role.POSTGRESQL).size() > 2 && host.etcd().witnesses().isEmpty() ? "0.6" : "0.9"} "${host.urls().patroni("$1")}/liveness"
+}
+
 # Fails if this host can't reach any other member. This host might be the one that is cut off, so the VIP must move.
 together() {
     @if(!host.etcd().witnesses().isEmpty())
@@ -55,7 +62,7 @@ together() {
     # With only two database hosts, query the witness to find out whether the peer failed or this host is
     # isolated.
     @for(var peer : host.others(Role.POSTGRESQL))
-    ${curl} -sS -o /dev/null -m 0.9 ${host.urls().patroni(peer.address())}/liveness && return
+    reaches ${peer.address()} && return
     @endfor
     @if(host.etcd().tls())
     # etcd rejects clients without a certificate, and the user running this script can't read the
@@ -69,7 +76,7 @@ together() {
     return $status
     @else
     for member in ${host.otherAddresses(Role.POSTGRESQL)}; do
-        ${curl} -sS -o /dev/null -m ${host.others(Role.POSTGRESQL).size() > 2 ? "0.6" : "0.9"} "${host.urls().patroni("$member")}/liveness" && return
+        reaches "$member" && return
     done
     @endif
 }

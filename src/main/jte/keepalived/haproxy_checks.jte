@@ -2,9 +2,18 @@
 @import dev.pghaadvisor.plan.network.Urls
 @param dev.pghaadvisor.bundle.HostView host
 !{var within = host.decimal(host.plan().keepalived().respondsWithin());}
-# Fails if HAProxy on this host doesn't respond.
+!{var members = host.others(Role.POSTGRESQL);}
+!{boolean asksMember = host.entryOnDatabaseHosts() && !members.isEmpty();}
+!{var member = !asksMember ? "" : "--noproxy '*'" + (host.tls() ? " -k" : "") + " -o /dev/null -m " + (members.size() > 2 ? "0.6 " : "0.7 ") + host.urls().patroni(members.get(0).address()) + "/liveness";}
+# Fails if HAProxy on this host doesn't respond. Starting curl costs more than its requests, so this one also makes the
+# first request of each check below. A healthy host needs no other.
 alive() {
-    /usr/bin/curl --noproxy '*' -fsS -o /dev/null -m ${within} ${host.urls().haproxy(Urls.LOOPBACK)}/alive
+    answers=$(/usr/bin/curl --noproxy '*' --fail-early -fsS -o /dev/null -m ${within} -w '%{http_code} ' ${host.urls().haproxy(Urls.LOOPBACK)}/alive \
+        --next --noproxy '*' -m 0.7 ${host.urls().haproxy(Urls.LOOPBACK)}/writable${asksMember ? " \\\n        --next " + member : ""})
+    @if(asksMember)
+    first_member=$?
+    @endif
+    case $answers in "200 "*) ;; *) return 1 ;; esac
 }
 
 # writable ADDRESS yes|no: passes if that HAProxy gives this answer. One with earlier files gives neither.
@@ -15,8 +24,12 @@ writable() {
 # Passes if another HAProxy reaches the leader while this one doesn't, as after one link has broken. In a failover,
 # they only disagree until their next health checks, so this asks both again.
 stranded() {
-    writable ${Urls.LOOPBACK} no || return 1
+    [ "$answers" = "200 no" ] || return 1
     peers="${host.otherAddresses(Role.HAPROXY)}"
+    @if(asksMember && host.others(Role.HAPROXY).size() > 1)
+    # The first one goes last if it has just been silent.
+    [ "$first_member" = 0 ] || peers="@raw${peers#* } ${peers%% *}@endraw"
+    @endif
     for peer in $peers; do
         writable "$peer" yes || continue
         sleep 2

@@ -16,20 +16,34 @@ export PATH=/usr/local/sbin:/usr/sbin:/usr/bin
 cd /
 
 @if(host.postgresql())
-# Runs the statements from standard input. Unlike runuser, setpriv doesn't log a session.
+# Runs the statements from standard input. Unlike runuser, setpriv doesn't log a session. /usr/bin/psql would
+# first start Perl.
 sql() {
 	set -- timeout 10
 	[ "$(id -un)" = postgres ] || set -- "$@" setpriv --reuid=postgres --regid=postgres --init-groups --reset-env
-	"$@" psql -p 5432 -XAtq -v ON_ERROR_STOP=1 -F ' ' -d postgres
+	"$@" ${host.platform().binDir()}/psql -p 5432 -XAtq -v ON_ERROR_STOP=1 -F ' ' -d postgres
 }
 
 @endif
+# Reading certificates costs more than everything else here, so the result counts until a file changes.
+expiries() {
+	known=/run/pg-ha-metrics.expiries
+	state=$(stat --printf '%i %z ' "$@" 2>/dev/null)
+	if ! grep -qsxF "files $state" $known; then
+		{
+			echo "files $state"
+			for file; do
+				end=$(openssl x509 -in "$file" -noout -enddate 2>/dev/null) || continue
+				echo "pg_ha_certificate_expiry_timestamp_seconds{file=\"$file\"} $(date -d "@raw${end#*=}@endraw" +%s)"
+			done
+		} >$known.$$ && mv $known.$$ $known
+	fi
+	sed 1d $known
+}
+
 collect() {
 	echo "pg_ha_collected_timestamp_seconds $(date +%s)"
-	for file in ${TlsFiles.FOLDER}/* /etc/pgbackrest/own.pem; do
-		end=$(openssl x509 -in "$file" -noout -enddate 2>/dev/null) || continue
-		echo "pg_ha_certificate_expiry_timestamp_seconds{file=\"$file\"} $(date -d "@raw${end#*=}@endraw" +%s)"
-	done
+	expiries ${TlsFiles.FOLDER}/* /etc/pgbackrest/own.pem
 	@if(host.keepalived())
 	echo "pg_ha_vip $(ip -4 -o address show to ${host.vip()} | wc -l)"
 	# Each check adds a line to Keepalived's journal, so a success counts for five minutes.

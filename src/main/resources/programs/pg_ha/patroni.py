@@ -28,10 +28,16 @@ class Rejected(Failure):
         self.status = status
 
 
+@functools.lru_cache(maxsize=1)
+def parse(text: str) -> Json:
+    """Services read the file every few seconds, and parsing it would be most of their work."""
+    values: Json = yaml.safe_load(text)
+    return values
+
+
 @functools.cache
 def settings() -> Json:
-    values: Json = yaml.safe_load(CONFIG.read_text(encoding="utf-8"))
-    return values
+    return parse(CONFIG.read_text(encoding="utf-8"))
 
 
 @functools.cache

@@ -30,6 +30,7 @@ final class Divergence implements Component {
 	public void install(HostView host, HostFiles.Builder files) {
 		if (host.is(Role.POSTGRESQL)) {
 			files.program("/usr/local/sbin/pg-ha-divergence", "divergence")
+				.shellScript("/usr/local/sbin/pg-ha-divergence-possible", "possible")
 				.timer("pg-ha-divergence", "timer", "service");
 		}
 	}

@@ -26,10 +26,14 @@ class VipCheckIT {
 			#!/bin/sh
 			[ ! -e refusing ] || exit 7
 			if [ -e slept ]; then answer=2; else answer=1; fi
+			echo >>calls
 			case $* in
+			*/alive*) printf '200 '; cut -d' ' -f$answer own ;;
 			*127.0.0.1*/writable) cut -d' ' -f$answer own ;;
 			*/writable) cut -d' ' -f$answer peer ;;
 			esac
+			case $* in */liveness) echo "$*" | grep -qsf silent && exit 28 ;; esac
+			exit 0
 			""";
 
 	@TempDir
@@ -70,6 +74,16 @@ class VipCheckIT {
 	void overlappingChecksWaitLongerForPatroni(String platform, String seconds) throws IOException {
 		assertThat(install("simple-3", platform).passes("touch refusing; check.sh leads")).isFalse();
 		assertThat(this.folder.resolve("slept")).hasContent(seconds);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "none, true, 1", "192.0.2.12, true, 2", "192.0.2.13, true, 1", "192.0.2, false, 4" })
+	void aHealthyHostStartsCurlOnceAndAnIsolatedOneAsksEachMemberTwice(String silent, boolean keeps, int calls)
+			throws IOException {
+		Files.writeString(this.folder.resolve("own"), "yes");
+		Files.writeString(this.folder.resolve("silent"), silent);
+		assertThat(install("full-3", "debian-13").passes("check.sh alive")).isEqualTo(keeps);
+		assertThat(Files.readAllLines(this.folder.resolve("calls"))).hasSize(calls);
 	}
 
 	private StandIns install(String size, String platform) throws IOException {

@@ -20,8 +20,6 @@ def check(cluster):
     stanza, leader = cluster.topology["backup_stanza"], cluster.leader()
     count = f"SELECT count(*) FROM sequence WHERE number <= {cluster.writer.confirmed[-1][0]}"
     ((rows,),) = cluster.writer.query(count)
-    # The timer would do this within five minutes.
-    cluster.on(leader, "pg-ha-backup check", 300)
     # A checkpoint only queues the leftovers of old timelines once it no longer keeps them.
     for statement in ("ALTER SYSTEM SET wal_keep_size = 0", "SELECT pg_reload_conf()"):
         cluster.sql(statement)

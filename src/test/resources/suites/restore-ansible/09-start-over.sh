@@ -4,7 +4,8 @@ interrupt 'TASK [Wait for the step' restore.yml -e to=latest -e really=yes
 lab power-off pg3
 play cancel-restore.yml --limit '!pg3'
 within 120 sql 'INSERT INTO commits DEFAULT VALUES'
-lab power-on pg3
+lab replace pg3
+play replace.yml -e host=pg3
 echo '= cancelling a restore without a failed host: works as printed'
 
 # These steps are in the guide of a cluster with its own backups.
@@ -26,7 +27,6 @@ echo '= restoring your own backup: works as described'
 
 for host in "$b" "$c" "$a"; do on "$host" "$(printed OPERATIONS.md '^systemctl stop patroni && rm')"; done
 for host in pg1 pg2 pg3; do on $host "$(printed OPERATIONS.md '^systemctl stop etcd && rm')"; done
-on pg3 'rm -f /var/lib/pg-ha/pending/restore /var/lib/pg-ha/operation.json'
 on backup1 'cd /var/lib/pgbackrest && mv archive/main /var/tmp/archive && mv backup/main /var/tmp/backup'
 play site.yml
 on backup1 'pg-ha-backup status'

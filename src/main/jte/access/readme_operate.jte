@@ -5,13 +5,12 @@
 
 With your current answers, only `${cluster.applicationUser()}`${roles.none() ? "" : " and your [additional roles](INSTALL.md#connect-your-applications)"} can connect.
 
-1. Load `answers.yaml` on the advisor's home page.
-2. Under "More database roles" (`databaseRoles`), enter one role per line. For example, `analyst ${cluster.database()}` can read that database, `worker ${cluster.database()}=write` can also write, and `billing billing=owner` gets its own new database. Add `postgres` for an application that also connects to that database, as in `odoo odoo=owner postgres`. The role gets no privileges there. If a role has its own subnets, put them at the end: `analyst ${cluster.database()} ${cluster.plan().inventory().applicationCidrs().get(0).toString()}`. The subnets for `${cluster.applicationUser()}` are in `applicationCidrs`. You can also edit both settings in `answers.yaml`, under `inventory`.
-3. Unpack the new bundle into another folder: `unzip bundle.zip -d NEW`, then `cd NEW/${cluster.name()}-${cluster.second() ? "*" : cluster.plan().shape().design().id()}`.
-4. Run `sh prepare.sh --from OLD_DIR`. The script creates a password for each new role in `secrets/roles/`.
-5. Run `ansible-playbook site.yml`${cluster.paired() ? " there and in `second/`" : ""}. The playbook creates the roles and databases on the leader. Without Ansible, run `sh install.sh` on every host, then `pg-ha-roles keep` on the leader's host.
+1. In `answers.yaml`, add the role to the list `databaseRoles` under `inventory`. For example, `analyst ${cluster.database()}` can read that database, `worker ${cluster.database()}=write` can also write, and `billing billing=owner` gets its own new database. Add `postgres` for an application that also connects to that database, as in `odoo odoo=owner postgres`. The role gets no privileges there. If a role has its own subnets, put them at the end: `analyst ${cluster.database()} ${cluster.plan().inventory().applicationCidrs().get(0).toString()}`. The subnets for `${cluster.applicationUser()}` are in `applicationCidrs`.
+2. Run `java -jar pg-ha-advisor.jar bundle` in that folder.
+3. Run `sh prepare.sh`. The script creates a password for each new role in `secrets/roles/`.
+4. Run `ansible-playbook site.yml`${cluster.paired() ? " there and in `second/`" : ""}. The playbook creates the roles and databases on the leader. Without Ansible, run `sh install.sh` on every host, then `pg-ha-roles keep` on the leader's host.
 
-If you already created the role yourself, its password is replaced. To keep the current password, write it to `secrets/roles/NAME` before step 4. The password must be 16 to 128 letters, digits, `_` or `-`.
+If you already created the role yourself, its password is replaced. To keep the current password, write it to `secrets/roles/NAME` before step 3. The password must be 16 to 128 letters, digits, `_` or `-`.
 
 ### Remove a role or database
 

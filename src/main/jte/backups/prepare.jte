@@ -4,15 +4,7 @@
 @param Cluster cluster
 !{boolean shared = cluster.view().sharedBackupHost();}
 !{var stem = shared ? "backup" : cluster.ofSite("backup");}
-# The old bundle might not include backups. The passphrase never changes, because the repository is encrypted with
-# it.
-for name in backup-passphrase ${cluster.addOns().s3() ? "s3-key s3-secret s3-ca.crt" : stem + "-repository.pem " + stem + "-database.pem"}; do
-	[ -z "$old" ] || [ ! -e "$old/secrets/$name" ] || [ -e "secrets/$name" ] || cp "$old/secrets/$name" secrets/
-done
-from=$old
-[ -e "$old/secrets/backup-passphrase" ] || old=
 secret backup-passphrase
-old=$from
 
 # backup_secrets HOST: writes the passphrase for that host and sets $folder.
 backup_secrets() {
@@ -55,7 +47,7 @@ backup_certificate() {
 	names=
 	for address; do
 		names="$names,DNS:$address,IP:$address"
-		valid_for "$file" "IP:$address" || rm -f "$file"
+		valid_for "$file" "IP:$address" || discard "$file"
 	done
 	[ -e "$file" ] || self_signed "$file" "/CN=$name" "subjectAltName=DNS:$name$names"
 }
@@ -63,6 +55,8 @@ backup_certificate() {
 # backup_host HOST OWN TRUSTED
 backup_host() {
 	backup_secrets "$1"
+	previous=@raw${old:-.}@endraw/$folder/own.pem
+	cmp -s "secrets/${stem}-$2.pem" "$previous" || retire "$(certificates_in "$previous")"
 	cp "secrets/${stem}-$2.pem" "$folder/own.pem"
 	openssl x509 -in "secrets/${stem}-$3.pem" -out "$folder/trusted.crt"
 }

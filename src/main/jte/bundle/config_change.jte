@@ -32,8 +32,16 @@ check_installed() {
 }
 
 apply() {
-	# cat keeps the file's owner, mode and SELinux label.
-	for file; do ${el ? "[ \"$file\" = firewalld ] || " : ""}cat "$folder$file" >"$file"; done
+	# The copy keeps the file's owner, mode and SELinux label. A script that is half written would report success.
+	for file; do
+		@if(el)
+		[ "$file" != firewalld ] || continue
+		@endif
+		target=$(readlink -f "$file")
+		cp -a "$target" "$target.new"
+		cat "$folder$file" >"$target.new"
+		mv "$target.new" "$target"
+	done
 	for file; do
 		case $file in
 		@if(el)

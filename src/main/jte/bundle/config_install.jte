@@ -15,6 +15,10 @@
 #   sh install.sh restart replica            restarts PostgreSQL if this is a replica that needs it
 #   sh install.sh restart leader MEMBER...   does the same for the leader, once those members stream
 #   sh install.sh list                       lists the members
+#
+# SECRETS.md has the steps around these commands.
+#   sh install.sh certificates               replaces the certificates, restarts etcd and reloads the other services
+#   sh install.sh export                     copies this host's secrets to pg-ha-export/
 set -eu
 umask 022
 PATH=$PATH:/usr/sbin:/sbin
@@ -147,10 +151,13 @@ ${cluster.byHost("config_finish")}
 ### Change a running cluster
 
 @template.bundle.config_change(cluster = cluster)
+### Protect the secrets
+
+@template.bundle.config_secrets(cluster = cluster)
 ### Start here
 
 case $* in
-"" | finish | files | check | "check "* | "apply "* | "set {"* | "restart replica" | "restart leader "* | list) ;;
+"" | finish | files | check | "check "* | "apply "* | "set {"* | "restart replica" | "restart leader "* | list | certificates | export) ;;
 *) fail "usage: sh install.sh [finish | files]. The top of the script lists the commands for a change" ;;
 esac
 [ "$(id -u)" -eq 0 ] || fail "run this as root"
@@ -160,6 +167,7 @@ folder=./$host
 [ -d "$folder/etc" ] || [ ! -d "hosts/$host" ] || folder=hosts/$host
 verb=@raw${1:-}@endraw
 [ $# -eq 0 ] || shift
+case $verb in "" | files | check | apply | certificates) refuse_other_secrets ;; esac
 
 case $verb in
 "")
@@ -209,6 +217,12 @@ apply)
 	apply "$@"
 	echo "$host has applied $*"
 	;;
+certificates)
+	each_file require
+	install_certificates
+	echo "$host uses the certificates in $folder"
+	;;
+export) export_secrets ;;
 set) printf %s "$1" | ctl edit-config --quiet --force --apply - ;;
 restart) restart "$@" ;;
 list) ctl list ;;

@@ -10,6 +10,7 @@
 !{var withLogin = "sh -ac '. /etc/patroni_env.conf" + (cluster.existingEtcd() ? "; . /etc/patroni/etcd/environment" : "") + "; " + patronictl;}
 # ${cluster.name()}: PostgreSQL ${platform.postgresql()} on ${el ? "RHEL, Rocky or AlmaLinux " + platform.distribution().release() : platform.title()}
 
+@template.secrets.owned()
 @if(el)
 **Never installed on RHEL.** `install.sh` has only run on Debian hosts with firewalld, RHEL's paths, and stand-ins for dnf and SELinux's tools. Try it on test hosts first. There are no exporters.
 @else
@@ -149,14 +150,14 @@ Once the replicas stream again and have caught up, return to strict mode:
 - Run `ALTER ROLE "${role}" CREATEDB` on the leader.
 @endfor
 - ${el ? "Exclude these packages from `dnf-automatic`." : "Install the updates for the packages in `apt-mark showhold` yourself. Restart their services after an update of OpenSSL or another library."}${cluster.single() ? "" : " Update one host at a time."}
-@if(cluster.tls())
-- Watch the certificates' expiry: 10 years, or 13 months with your own CA. `sh prepare.sh --renew` creates new ones. On one host at a time, copy its folder again, run `sh install.sh files` and reboot. That also replaces any config file that you edited there.
+@if(cluster.tls() || cluster.addOns().backupHost())
+- [Renew the certificates](SECRETS.md#renew-the-certificates) before they expire.
 @endif
+- ${cluster.single() ? "A server that returns to a VM snapshot loses every later commit." : "Never start a host from a VM snapshot beside the others. Its etcd and PostgreSQL data are stale, and etcd can crash."}
 @if(!cluster.plan().inventory().databaseRoles().isEmpty())
 - Create your additional roles and their databases on the leader. Their `pg_hba` lines exist, and `secrets/roles/` has passwords for them.
 @endif
 ${""}
-@template.bundle.git(cluster = cluster)
 
 ## Break it and watch
 

@@ -40,7 +40,7 @@ First save the bucket's access key in `secrets/`, as described above.
 
 The script creates the secrets on your machine, in `secrets/`, and copies them into `hosts/`. Protect this folder like a private key.${cluster.tls() ? " Applications use `secrets/ca.crt` to verify the server. Anyone with either CA key, `secrets/ca.pem` or `secrets/etcd-ca.pem`, can impersonate any host." : ""}
 
-@template.bundle.git(cluster = cluster)
+[SECRETS.md](SECRETS.md) explains how to share this folder, and how to recover lost secrets.
 
 - **Newer bundle for the same cluster:** run `sh prepare.sh --from OLD_DIR` in its folder to reuse the existing secrets. To replace the passwords of a running cluster, see [Change the passwords](OPERATIONS.md#change-the-passwords).
 ${cluster.tls() ? "- **Your own CA, or certificates signed elsewhere:** add `--ca DIR` or `--csr` the first time. See [Use your own CA](OPERATIONS.md#use-your-own-ca) and [Use certificates signed elsewhere](OPERATIONS.md#use-certificates-signed-elsewhere).\n" : ""}

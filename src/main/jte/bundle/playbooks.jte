@@ -39,6 +39,7 @@
 @if(cluster.tls() && !cluster.second())
 | `renew.yml` | [Renews certificates](OPERATIONS.md#renew-certificates), or [replaces the CAs](OPERATIONS.md#replace-the-cas) | Only with new CAs: clients need the new `ca.crt`${haproxy ? ", and HAProxy reloads" : ""} |
 @endif
+| `fetch-secrets.yml` | [Recovers lost secrets](SECRETS.md#recover-lost-secrets) from the hosts | No |
 @if(single)
 | `drill.yml`, `reshape.yml`, `replace.yml` | Refuse to run, because they need [more database hosts](OPERATIONS.md#get-automatic-failover) | No |
 @endif

@@ -7,6 +7,7 @@
 # run this script as root:
 #   sh preflight.sh SUM [look]    SUM is the SHA-256 of the new patroni_env.conf, or - if there is none. If you pass look, the host isn't
 #                                 claimed for this cluster
+#   sh preflight.sh describe      on your machine: describes this folder's secrets, which the playbooks pass to the host
 set -eu
 # Playbooks pass their own names, because some are about to change versions or roles.
 purpose=@raw${3:-}@endraw
@@ -23,6 +24,12 @@ note() {
 refuse_if_any() {
 	[ "$complaints" -eq 0 ] || exit 1
 }
+
+@template.secrets.check()
+if [ "$*" = describe ]; then
+	describe_secrets "$(dirname "$0")" | tr '\n' ' '
+	exit
+fi
 
 [ "$(id -u)" -eq 0 ] || complain "run this as root"
 ${host.render("host/distribution")}
@@ -82,6 +89,7 @@ fi
 @template.host.clock(tls = host.view().tls())
 # site.yml passes the dates, because it hasn't copied the certificates yet.
 check_clock "@raw${4:-$(start_dates "$(dirname "$0")")}@endraw"
+check_secrets "@raw${5:-$(describe_secrets "$(dirname "$0")")}@endraw"
 @for(String lines : host.each(Snippet.PREFLIGHT))
 
 

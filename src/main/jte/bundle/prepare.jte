@@ -1,12 +1,13 @@
-@import dev.pghaadvisor.bundle.GitIgnore
+@import dev.pghaadvisor.bundle.GitFiles
 @import dev.pghaadvisor.bundle.Snippet
 @import dev.pghaadvisor.plan.KeptServer
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{boolean playbooks = cluster.platform().installed();}
 #!/bin/sh
 # Creates this cluster's passwords${cluster.tls() ? " and certificates" : ""} on your machine and copies them into each host's folder.
-#   sh prepare.sh                      create any missing secrets
+#   sh prepare.sh                      create the secrets that the cluster doesn't have yet, and name them in secrets.list
 #   sh prepare.sh --from OLD_DIR       reuse the secrets from an older bundle of this cluster
+#   sh prepare.sh --recover            rebuild a lost secrets/ from the hosts' files. See SECRETS.md
 @if(playbooks)
 #   sh prepare.sh --rotate [NAME...]   create replacements for all passwords, or only those named. Then run rotate.yml
 @endif
@@ -20,9 +21,7 @@
 @endif
 # This script never changes a file that came with the bundle. It needs OpenSSL or LibreSSL, and sha256sum or shasum.
 # Tested on Linux, also with LibreSSL and BusyBox's tools. No Mac has run it.
-@if(cluster.plan().shape().single())
-# shellcheck disable=SC2043 # The loops over the database hosts run once.
-@endif
+# shellcheck disable=SC2043 # A loop over the hosts or roles might run only once.
 set -eu
 umask 077
 # The public CAs play no part here. OpenSSL 3.0 would parse them at every call, which takes most of the time.
@@ -38,7 +37,7 @@ die() {
 [ -n "@raw${PG_HA_FIRST_SITE:-}@endraw" ] || exec sh "$(dirname "$0")/../prepare.sh" "$@"
 
 @endif
-usage="usage: sh prepare.sh [--from OLD_DIR${playbooks ? " | --rotate [NAME...]" : ""}${cluster.tls() ? " | --ca DIR | --csr | --renew | --new-ca | --use-ca | --drop-ca" : ""}]"
+usage="usage: sh prepare.sh [--from OLD_DIR | --recover${playbooks ? " | --rotate [NAME...]" : ""}${cluster.tls() ? " | --ca DIR | --csr | --renew | --new-ca | --use-ca | --drop-ca" : ""}]"
 old=
 @if(playbooks)
 back=
@@ -63,7 +62,7 @@ case $verb in
 @if(playbooks)
 --take-back) verb=--take; back=yes ;;
 @endif
---take${cluster.tls() ? " | --csr | --renew | --new-ca | --use-ca | --drop-ca" : ""}) [ $# -eq 1 ] || die "$usage" ;;
+--recover | --take${cluster.tls() ? " | --csr | --renew | --new-ca | --use-ca | --drop-ca" : ""}) [ $# -eq 1 ] || die "$usage" ;;
 *) die "$usage" ;;
 esac
 cd "$(dirname "$0")"
@@ -78,6 +77,23 @@ $sha256 </dev/null >/dev/null 2>&1 || die "neither sha256sum nor shasum is insta
 @template.tls.functions()
 @endif
 ${""}
+@if(cluster.tls())
+@template.tls.roots()
+@endif
+@template.secrets.sums()
+# exists FILES: succeeds if any of the files exists.
+exists() {
+	for one; do
+		[ ! -e "$one" ] || return 0
+	done
+	return 1
+}
+
+first=hosts/${cluster.firstDatabase()}/etc
+@if(!cluster.second())
+@template.secrets.list(cluster = cluster)
+@endif
+${""}
 # Verify checksums only when creating secrets, so that edited files don't block a renewal.
 [ -n "$verb" ] || $sha256 -c SHA256SUMS >/dev/null 2>&1 ||
 	die "a shipped file was changed or is missing: run $sha256 -c SHA256SUMS to find it. If it is answers.yaml, run the advisor's bundle command in this folder. Otherwise unpack the file again, and edit it only after running prepare.sh"
@@ -86,8 +102,12 @@ ${""}
 
 @if(KeptServer.of(cluster.plan()).isPresent())
 # New secrets wouldn't match those of the interim cluster.
-[ -n "$old" ] || [ -e secrets/replication ] ||
+[ -n "$old" ] || [ "$verb" = --recover ] || exists secrets/replication secrets.list ||
 	die "these files keep your existing server, so start in ${KeptServer.FOLDER}/: see 'Keep your server' in IMPORT.md. After the cutover, run sh prepare.sh --from ${KeptServer.FOLDER} here"
+
+@endif
+@if(!cluster.second())
+[ "$verb" = --recover ] || require_listed '^[a-z]'
 
 @endif
 if [ -n "$old" ]; then
@@ -130,14 +150,12 @@ fi
 while read -r pattern; do
 	grep -qsxF "$pattern" .gitignore || printf '\n%s\n' "$pattern" >>.gitignore
 done <<'PATTERNS'
-${String.join("\n", GitIgnore.PATTERNS)}
+${String.join("\n", GitFiles.IGNORED)}
 PATTERNS
-# These are only notes, because a repository can be encrypted, or older than its cluster.
+# This is only a note, because a repository can be encrypted.
 [ -z "$(git ls-files -ci --exclude-per-directory=.gitignore secrets hosts 2>/dev/null)" ] ||
 	printf '%s\n' "prepare.sh: note: git tracks passwords or keys. Replace them if others can read the history. To stop tracking them, run:" \
 		"  cd '$(pwd)' && git ls-files -ciz --exclude-per-directory=.gitignore secrets hosts | xargs -0 git rm -qf --cached" >&2
-[ -n "$old" ] || [ -e secrets/replication ] || [ -z "$(git ls-files prepare.sh 2>/dev/null)" ] ||
-	echo "prepare.sh: note: git doesn't keep secrets, so this run creates new ones. If the cluster already exists, make another clone and restore its secrets/ first" >&2
 
 @if(cluster.paired() && !cluster.second())
 @template.standby.before_prepare(cluster = cluster)
@@ -146,17 +164,27 @@ PATTERNS
 mkdir -p secrets
 chmod 700 secrets
 [ -z "$old" ] || [ ! -e "$old/secrets/former" ] || cp "$old/secrets/former" secrets/former
-
+@if(!cluster.second())
+# Also take the secrets of former roles and backups, which the hosts still have. Each CA is copied with its generations.
+if [ -n "$old" ]; then
+	{ lasting "$old" | grep -v 'ca[.]pem$'; cd "$old/secrets"; printf '%s\n' replaced/* certificates/*; } | while read -r name; do
+		if [ -f "$old/secrets/$name" ] && [ ! -e "secrets/$name" ]; then
+			mkdir -p "$(dirname "secrets/$name")"
+			cp "$old/secrets/$name" secrets/new
+			mv secrets/new "secrets/$name"
+		fi
+	done
+fi
+@endif
+${""}
+@template.secrets.recover(cluster = cluster)
 # secret NAME: generates a secret of 48 hex digits, unless it already exists. Secrets are never
 # printed or passed as arguments.
 secret() {
 	if [ -e "secrets/$1" ]; then
-		if [ -n "$old" ] && ! cmp -s "$old/secrets/$1" "secrets/$1"; then
+		if [ -n "$old" ] && [ -e "$old/secrets/$1" ] && ! cmp -s "$old/secrets/$1" "secrets/$1"; then
 			die "secrets/$1 already exists and differs from $old/secrets/$1: use a newly unpacked bundle"
 		fi
-	elif [ -n "$old" ]; then
-		cp "$old/secrets/$1" "secrets/$1.new"
-		mv "secrets/$1.new" "secrets/$1"
 	else
 		openssl rand -hex 24 >"secrets/$1.new"
 		mv "secrets/$1.new" "secrets/$1"
@@ -166,22 +194,22 @@ secret() {
 	fi
 }
 
-# add FILE: writes standard input to the file unless the file already has that content.
+# add FILE: writes standard input to a host's file.
 add() {
 	cat >"$1.new"
-	if [ ! -e "$1" ]; then
-		mv "$1.new" "$1"
-		echo "added $1"
-	elif cmp -s "$1.new" "$1"; then
-		rm "$1.new"
-	elif [ "$verb" = --take ]; then
-		mv "$1.new" "$1"
-	else
-		rm "$1.new"
-		die "$1 does not match secrets/: remove it and run prepare.sh again"
-	fi
+	[ -e "$1" ] || echo "added $1"
+	mv "$1.new" "$1"
 }
 
+@if(cluster.tls() || cluster.addOns().backupHost() || cluster.installs("role_passwords"))
+# retire VALUE: lets the hosts give up a password or certificate.
+retire() {
+	[ -n "$1" ] || return 0
+	mkdir -p secrets/replaced
+	echo "$1" >"secrets/replaced/$(sum_of "$1")"
+}
+
+@endif
 @if(playbooks)
 # New passwords for a running cluster are first stored as NAME.next. When rotate.yml starts, it runs prepare.sh
 # --take, which renames these files to NAME. The old passwords are kept as NAME.old until the cluster uses the
@@ -205,7 +233,7 @@ if [ "$verb" = --rotate ]; then
 	exit
 elif [ "$verb" = --take ]; then
 	# rotate.yml uses the checksum of the old passwords to recognise a member that was down.
-	{ cat secrets/former 2>/dev/null || :; $sha256 hosts/*/etc/patroni_env.conf | cut -d' ' -f1; } | sort -u >secrets/former.new
+	{ cat secrets/former 2>/dev/null || :; $sha256 hosts/*/etc/patroni_env.conf hosts/*/etc/patroni/application_password | cut -d' ' -f1; } | sort -u >secrets/former.new
 	mv secrets/former.new secrets/former
 	for name in ${cluster.secretNames()}; do
 		# To cancel, rotate.yml applies the old passwords as if they were new.
@@ -228,9 +256,18 @@ done
 @for(String lines : cluster.each(Snippet.PREPARE))
 ${lines}
 @endfor
+
+${""}
+# Tell the hosts which of their secrets this folder replaces on purpose.
+rm -f hosts/*/replaced
+if exists secrets/replaced/*; then
+	sums=$(awk '{ print $1 }' secrets/replaced/* | tr -d '\r' | while read -r value; do sum_of "$value"; done)
+	for folder in hosts/*/; do echo "$sums" >"$folder/replaced"; done
+fi
 @if(cluster.paired() && !cluster.second())
 @template.standby.after_prepare(cluster = cluster)
 @endif
 @if(!cluster.second())
+list_secrets
 echo "ready: the application's password is in secrets/application"
 @endif

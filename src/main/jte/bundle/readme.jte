@@ -10,6 +10,7 @@
 !{var memory = SizeConcerns.memory(cluster.plan());}
 # ${cluster.name()}: PostgreSQL ${cluster.platform().postgresql()} ${cluster.single() ? "on " + (cluster.hasStandbyServer() ? "two servers" : "one server") : "with high availability"}
 
+@template.secrets.owned()
 | host | address | runs |
 |---|---|---|
 @for(HostFiles host : cluster.hosts())
@@ -122,4 +123,4 @@ Test a failover before you go live (2–5 minutes). **This resets the leader's h
 - [INSTALL.md](INSTALL.md): each step in detail, installing without Ansible
 - [OPERATIONS.md](OPERATIONS.md): every task, such as a reboot or a new role
 - [TROUBLESHOOTING.md](TROUBLESHOOTING.md): problems and known bugs, by symptom
-- `report.html` explains this design, and `answers.yaml` contains your answers.
+- `report.html` explains this design.

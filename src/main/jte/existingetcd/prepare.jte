@@ -1,9 +1,6 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 # The existing etcd's credentials, each of which is optional. Files that are already here replace the old folder's.
 mkdir -p secrets/etcd
-for name in username password ca.crt client.crt client.key; do
-	[ -z "$old" ] || [ -e "secrets/etcd/$name" ] || [ ! -e "$old/secrets/etcd/$name" ] || cp "$old/secrets/etcd/$name" secrets/etcd/
-done
 for file in secrets/etcd/*; do
 	case @raw${file##*/}@endraw in
 	username | password | ca.crt | client.crt | client.key | "*") ;;

@@ -22,7 +22,7 @@ fi
 # rotate.yml. This marker file exists until rotate.yml has finished on this host.
 if [ -e /var/lib/pg-ha/pending/passwords ]; then
 	complain "a password change did not finish on this host: run ansible-playbook rotate.yml again to complete it"
-elif [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni_env.conf ]; then
+elif [ -z "$foreign" ] && [ -e "$used/PG_VERSION" ] && [ -e /etc/patroni_env.conf ]; then
 	[ "$(sha256sum </etc/patroni_env.conf | cut -d' ' -f1)" = "$1" ] ||
 		complain "this host's cluster uses different passwords. If this folder is from a new bundle, run sh prepare.sh --from OLD_DIR first. If you changed the passwords in this folder, run ansible-playbook rotate.yml again"
 fi

@@ -55,3 +55,9 @@ self_signed() {
 	sign "$file" -selfsign -keyfile "$file.new" -startdate "$yesterday" -days 3650
 	mv "$file.new" "$file"
 }
+
+# discard FILE: deletes a key, and lets the hosts give up its certificate.
+discard() {
+	retire "$(certificates_in "$1")"
+	rm -f "$1"
+}

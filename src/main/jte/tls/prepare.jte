@@ -25,28 +25,12 @@ if [ "$verb" = --csr ] || [ -n "$underway" ] || [ -e requests/ca.crt ]; then
 	elsewhere=yes
 fi
 
-# exists FILES: succeeds if any of the files exists. A step can be rerun no matter where it was
-# interrupted.
-exists() {
-	for file; do
-		[ ! -e "$file" ] || return 0
-	done
-	return 1
-}
+# A step can be rerun no matter where it was interrupted.
 if [ "$verb" = --use-ca ] && ! exists secrets/*ca.next.pem secrets/*ca.old.pem; then
 	die "there are no new CAs yet: run ${newCa} first"
 elif [ "$verb" = --drop-ca ] && ! exists secrets/*ca.old.pem && exists secrets/*ca.next.pem; then
 	die "the new CAs are not in use yet: run ${useCa} first"
 fi
-
-# root_of FILE: prints the last certificate in a chain. issuers_of FILE: prints the intermediate certificates. A CA
-# created by this script has no intermediates.
-root_of() {
-	awk '/BEGIN CERT/ { text = "" } { text = text $0 "\n" } /END CERT/ { last = text } END { printf "%s", last }' "$1"
-}
-issuers_of() {
-	awk '/BEGIN CERT/ { text = ""; inside = 1 } inside { text = text $0 "\n" } /END CERT/ { printf "%s", last; last = text; inside = 0 }' "$1"
-}
 
 # new_authority FILE NAME: creates a CA that is valid for ten years, or copies the CA that you
 # supply.
@@ -67,8 +51,8 @@ new_authority() {
 # signed_all NAME FILES: succeeds if the current CA signed every certificate.
 signed_all() {
 	{ issuers_of "secrets/$1.pem"; root_of "secrets/$1.pem"; } >"secrets/$1.now"
-	for file in hosts/*${TlsFiles.FOLDER}/"$2"; do
-		openssl verify -CAfile "secrets/$1.now" "$file" >/dev/null 2>&1 || return 1
+	for file in $certificates; do
+		[ "$(basename "$file")" != "$2" ] || openssl verify -CAfile "secrets/$1.now" "$file" >/dev/null 2>&1 || return 1
 	done
 	rm "secrets/$1.now"
 }
@@ -83,13 +67,16 @@ authority() {
 	if [ "$1" = ca ] && [ -n "$elsewhere" ]; then
 		[ -e requests/ca.crt ] || return 0
 		{ awk 1 requests/ca.crt; [ ! -e secrets/ca.pem ] || root_of secrets/ca.pem; } >secrets/ca.new
+		for root in $(certificates_in secrets/ca.crt); do
+			certificates_in secrets/ca.new | grep -qxF "$root" || retire "$root"
+		done
 		mv secrets/ca.new secrets/ca.crt
 		return
 	fi
 	if [ ! -e "secrets/$1.pem" ]; then
 		# The hosts wouldn't trust a newly created CA, so they would reject each other's certificates.
 		! exists "secrets/$1.crt" "@raw${old:-.}@endraw/secrets/$1.crt" ||
-			die "secrets/$1.pem, this cluster's CA key, is missing: restore it"
+			die "secrets/$1.pem, this cluster's CA key, is missing: restore it, or see 'Recover lost secrets' in SECRETS.md"
 		new_authority "secrets/$1.pem" "${cluster.name()} $1"
 		[ -z "$yours" ] || [ "$1" != ca ] || added=ca
 	elif [ "$verb" = --new-ca ] ||
@@ -97,15 +84,15 @@ authority() {
 		[ -e "secrets/$1.next.pem" ] || new_authority "secrets/$1.next.pem" "${cluster.name()} $1"
 		echo "secrets/$1.next.pem is now trusted but not yet used for signing: next, run ${useCa}"
 	elif [ "$verb" = --use-ca ] && [ -e "secrets/$1.next.pem" ]; then
+		discard "secrets/$1.old.pem"
 		cp "secrets/$1.pem" "secrets/$1.old.pem"
 		mv "secrets/$1.next.pem" "secrets/$1.pem"
 	elif [ "$verb" = --drop-ca ] && [ -e "secrets/$1.old.pem" ]; then
 		signed_all "$1" "$2" || die "some hosts still have certificates from the old CA: run ${useCa} first"
-		rm "secrets/$1.old.pem"
+		discard "secrets/$1.old.pem"
 	fi
-	for file in "secrets/$1.pem" "secrets/$1.next.pem" "secrets/$1.old.pem"; do
-		[ ! -e "$file" ] || root_of "$file"
-	done >"secrets/$1.new"
+	has_key "secrets/$1.pem" || [ -e "secrets/$1.next.pem" ] || echo "secrets/$1.pem has no key: replace the CAs, starting with ${newCa}"
+	roots "$1" >"secrets/$1.new"
 	mv "secrets/$1.new" "secrets/$1.crt"
 }
 
@@ -119,6 +106,13 @@ fits() {
 	for name in $(echo "$3" | tr , ' '); do
 		valid_for "$1" "$name" || return 1
 	done
+}
+
+# copy FROM TO: replaces a file in one step, if the first one exists.
+copy() {
+	[ -e "$1" ] || return 0
+	cp "$1" "$2.new"
+	mv "$2.new" "$2"
 }
 
 # request HOST FILE NAMES: creates a local key and a signing request. Installs the signed certificate once it is
@@ -139,6 +133,7 @@ request() {
 		die "$signed does not match requests/$1.csr: have that request signed"
 	fits "$2.new" ca "$3" || die "$signed can't be used: $refused"
 	mv "$2.new" "$2"
+	copy "$2" "$saved"
 	rm "$key" "$signed" "requests/$1.csr"
 	echo "made $2"
 }
@@ -179,10 +174,11 @@ ours() {
 certificate() {
 	file=hosts/$1$2
 	mkdir -p "hosts/$1${TlsFiles.FOLDER}"
-	if [ -n "$old" ] && [ ! -e "$file" ] && [ -e "$old/$file" ]; then
-		cp "$old/$file" "$file.new"
-		mv "$file.new" "$file"
-	fi
+	# With this copy, every clone has the same certificates. Earlier releases only kept them in hosts/.
+	saved=secrets/certificates/$1-$(basename "$2")
+	[ -e "$saved" ] || copy "$file" "$saved"
+	[ -e "$saved" ] || copy "@raw${old:-.}@endraw/$file" "$saved"
+	copy "$saved" "$file"
 	# The local CA keeps signing until the first externally signed certificates arrive.
 	if [ "$3" = ca ] && [ -n "$elsewhere" ] && { [ "$verb" = --csr ] || ! ours "$file"; }; then
 		[ "$verb" != --renew ] || echo "kept $file, which was signed elsewhere: run sh prepare.sh --csr to request a new certificate"
@@ -192,6 +188,10 @@ certificate() {
 			request "$1" "$file" "$4"
 		fi
 		return
+	fi
+	if ! has_key "secrets/$3.pem"; then
+		if [ "$verb" != --renew ] && fits "$file" "$3" "$4"; then return; fi
+		die "$1 needs a new certificate, but secrets/$3.pem has no key: first replace the CAs, with the answers.yaml that is installed"
 	fi
 	case $verb in
 	--renew | --*ca) ;;
@@ -213,6 +213,7 @@ certificate() {
 		die "the new certificate for $1 failed its check with $(openssl version). Keep secrets/$3.pem, because a running cluster needs it. The check said: $refused"
 	}
 	mv "$file.new" "$file"
+	copy "$file" "$saved"
 	echo "made $file"
 }
 
@@ -228,6 +229,12 @@ trust() {
 	@endif
 }
 
+mkdir -p secrets/certificates
+certificates="
+@for(Certificate certificate : Certificate.of(cluster.plan()))
+	hosts/${certificate.host()}${certificate.file()}
+@endfor
+"
 authority ca host.pem
 @if(!cluster.existingEtcd())
 authority ${cluster.ofSite("etcd-ca")} etcd.pem

@@ -22,8 +22,8 @@
   gather_facts: false
   tasks:
     # Hosts that can't be reached are skipped from here on.
-    - name: Read the checksum of the password file on each host
-      ansible.builtin.command: sha256sum /etc/patroni_env.conf
+    - name: Read the checksums of the password files on each host
+      ansible.builtin.command: sha256sum /etc/patroni_env.conf /etc/patroni/application_password
       register: present
       changed_when: false
       failed_when: false
@@ -53,7 +53,7 @@
 
     - name: Stop if a host has passwords from another folder
       ansible.builtin.assert:
-        that: present.stdout.split() | first | default('none') in former.split() + [ours]
+        that: present.rc == 0 and present.stdout.split()[::2] | difference(former.split() + ours) | length == 0
         fail_msg: >-
           {{ 'The passwords on this host are not from this folder. Use the folder from your last password change.' if
           present.rc == 0 else 'This host has no passwords yet. Exclude it with --limit and run site.yml afterwards.'
@@ -62,7 +62,9 @@
       vars:
         record: "{{ playbook_dir }}/secrets/former"
         former: "{{ lookup('ansible.builtin.file', record) if record is file else '' }}"
-        ours: "{{ lookup('ansible.builtin.file', root_of_files ~ '/etc/patroni_env.conf', rstrip=false) | hash('sha256') }}"
+        ours:
+          - "{{ lookup('ansible.builtin.file', root_of_files ~ '/etc/patroni_env.conf', rstrip=false) | hash('sha256') }}"
+          - "{{ lookup('ansible.builtin.file', root_of_files ~ '/etc/patroni/application_password', rstrip=false) | hash('sha256') }}"
 
     - name: List the members
       ansible.builtin.command: /usr/local/sbin/hactl list -f json

@@ -38,12 +38,13 @@
 
     - name: Check whether the host meets the requirements
       ansible.builtin.script:
-        cmd: "{{ (root_of_files ~ '/preflight.sh') | quote }} {{ sum }} {{ 'look' if ansible_check_mode else 'claim' }} {{ 'reshape' if reshaping is defined else 'site' }} {{ start_dates.split() | join(' ') | quote }}"
+        cmd: "{{ (root_of_files ~ '/preflight.sh') | quote }} {{ sum }} {{ 'look' if ansible_check_mode else 'claim' }} {{ 'reshape' if reshaping is defined else 'site' }} {{ start_dates.split() | join(' ') | quote }} {{ pg_ha_described | quote }}"
         executable: /bin/sh
       vars:
         start_dates: >-
           {{ lookup('ansible.builtin.pipe', 'cd ' ~ (root_of_files | quote) ~ '/etc; echo dates; for file in pg-ha/tls/* pgbackrest/own.pem;
           do SSL_CERT_FILE=/dev/null openssl x509 -noout -startdate -in "$file" 2>/dev/null || true; done') }}
+        pg_ha_described: "{{ lookup('ansible.builtin.pipe', 'sh ' ~ (root_of_files | quote) ~ '/preflight.sh describe') }}"
         passwords: "{{ root_of_files }}/etc/patroni_env.conf"
         sum: "{{ (lookup('ansible.builtin.file', passwords, rstrip=false) | hash('sha256')) if passwords is file else '-' }}"
       register: preflight

@@ -46,9 +46,10 @@
 
     - name: Run the preflight check
       ansible.builtin.script:
-        cmd: "{{ (root_of_files ~ '/preflight.sh') | quote }} {{ sum }} look {{ fits_purpose }}"
+        cmd: "{{ (root_of_files ~ '/preflight.sh') | quote }} {{ sum }} look {{ fits_purpose }} dates {{ pg_ha_described | quote }}"
         executable: /bin/sh
       vars:
+        pg_ha_described: "{{ lookup('ansible.builtin.pipe', 'sh ' ~ (root_of_files | quote) ~ '/preflight.sh describe') }}"
         passwords: "{{ root_of_files }}/etc/patroni_env.conf"
         sum: "{{ (lookup('ansible.builtin.file', passwords, rstrip=false) | hash('sha256')) if passwords is file else '-' }}"
       register: fits

@@ -1,7 +1,8 @@
 #!/bin/sh
 # Creates this cluster's passwords and certificates on your machine and copies them into each host's folder.
-#   sh prepare.sh                      create any missing secrets
+#   sh prepare.sh                      create the secrets that the cluster doesn't have yet, and name them in secrets.list
 #   sh prepare.sh --from OLD_DIR       reuse the secrets from an older bundle of this cluster
+#   sh prepare.sh --recover            rebuild a lost secrets/ from the hosts' files. See SECRETS.md
 #   sh prepare.sh --rotate [NAME...]   create replacements for all passwords, or only those named. Then run rotate.yml
 #   sh prepare.sh --ca DIR             sign with your own CA. DIR/ca.key must have no passphrase. DIR/ca.crt must list the CA's
 #                                      certificate first, then its issuers, ending with the root
@@ -11,6 +12,7 @@
 #   sh prepare.sh --new-ca             first of three steps to replace the CAs, followed by --use-ca and --drop-ca. renew.yml runs all three
 # This script never changes a file that came with the bundle. It needs OpenSSL or LibreSSL, and sha256sum or shasum.
 # Tested on Linux, also with LibreSSL and BusyBox's tools. No Mac has run it.
+# shellcheck disable=SC2043 # A loop over the hosts or roles might run only once.
 set -eu
 umask 077
 # The public CAs play no part here. OpenSSL 3.0 would parse them at every call, which takes most of the time.
@@ -21,7 +23,7 @@ die() {
 	exit 1
 }
 
-usage="usage: sh prepare.sh [--from OLD_DIR | --rotate [NAME...] | --ca DIR | --csr | --renew | --new-ca | --use-ca | --drop-ca]"
+usage="usage: sh prepare.sh [--from OLD_DIR | --recover | --rotate [NAME...] | --ca DIR | --csr | --renew | --new-ca | --use-ca | --drop-ca]"
 old=
 back=
 yours=
@@ -38,7 +40,7 @@ case $verb in
 	done
 	;;
 --take-back) verb=--take; back=yes ;;
---take | --csr | --renew | --new-ca | --use-ca | --drop-ca) [ $# -eq 1 ] || die "$usage" ;;
+--recover | --take | --csr | --renew | --new-ca | --use-ca | --drop-ca) [ $# -eq 1 ] || die "$usage" ;;
 *) die "$usage" ;;
 esac
 cd "$(dirname "$0")"
@@ -107,12 +109,95 @@ self_signed() {
 	mv "$file.new" "$file"
 }
 
+# discard FILE: deletes a key, and lets the hosts give up its certificate.
+discard() {
+	retire "$(certificates_in "$1")"
+	rm -f "$1"
+}
+
+
+# root_of FILE: prints the last certificate in a chain. issuers_of FILE: prints the intermediate certificates. A CA
+# created by this script has no intermediates.
+root_of() {
+	awk '/BEGIN CERT/ { text = "" } { text = text $0 "\n" } /END CERT/ { last = text } END { printf "%s", last }' "$1"
+}
+issuers_of() {
+	awk '/BEGIN CERT/ { text = ""; inside = 1 } inside { text = text $0 "\n" } /END CERT/ { printf "%s", last; last = text; inside = 0 }' "$1"
+}
+
+has_key() { grep -qs 'PRIVATE KEY' "$1"; }
+
+# roots NAME: prints the root certificates of a CA's generations. A recovered CA has no key, and only consists of roots.
+roots() {
+	for file in "secrets/$1.pem" "secrets/$1.next.pem" "secrets/$1.old.pem"; do
+		if has_key "$file"; then root_of "$file"; elif [ -e "$file" ]; then cat "$file"; fi
+	done
+}
+
+# The checksum of a value. printf is built in, so no secret appears among the processes.
+sum_of() { printf %s "$1" | { sha256sum 2>/dev/null || shasum -a 256; } | cut -c 1-32; }
+
+# Prints each certificate in a file as one line.
+certificates_in() {
+	[ ! -e "$1" ] || awk '/END CERT/ { print text } { text = text $1 } /BEGIN CERT/ { text = "" }' "$1" | tr -d '\r'
+}
+
+# exists FILES: succeeds if any of the files exists.
+exists() {
+	for one; do
+		[ ! -e "$one" ] || return 0
+	done
+	return 1
+}
+
+first=hosts/pg1/etc
+# lasting FOLDER: names its secrets that can't be derived from others, apart from those of a change in progress.
+lasting() (
+	cd "$1/secrets"
+	for name in replication rewind restapi application roles/* *ca.pem backup-passphrase *-database.pem *-repository.pem s3-key s3-secret s3-ca.crt etcd/*; do
+		case $name in *.new) ;; *) [ ! -s "$name" ] || echo "$name" ;; esac
+	done | LC_ALL=C sort
+)
+
+list_secrets() {
+	{ echo "# The files that secrets/ must have. prepare.sh writes this list. Keep it in git."; lasting .; } >secrets/list.new
+	mv secrets/list.new secrets.list
+}
+
+# Recognises the procedures in the guides that delete a secret to replace it. They start in a folder that had it.
+deleted_on_purpose() {
+	case $1 in
+	ca.pem) exists requests/ca.crt "${old:-.}/requests/ca.crt" ;;
+	*-database.pem | *-repository.pem) exists hosts/*/etc/pgbackrest/own.pem && ! exists secrets/backup-*.pem ;;
+	roles/*) [ ! -e "$first/pg-ha/role_passwords" ] && grep -qs "^${1#roles/} " "$first/pg-ha/role_passwords.last" ;;
+	*) return 1 ;;
+	esac
+}
+
+# require_listed PATTERN: a new value for a listed secret would lock out the hosts or the applications.
+require_listed() {
+	missing=$({
+		cat secrets.list "${old:-.}/secrets.list" 2>/dev/null || :
+		# Earlier releases wrote no list.
+		[ ! -e "$first/patroni_env.conf" ] || printf '%s\n' replication rewind restapi application
+	} | tr -d '\r' | grep "$1" | sort -u | while read -r name; do
+		[ -s "secrets/$name" ] || [ -s "${old:-.}/secrets/$name" ] || deleted_on_purpose "$name" || echo "  secrets/$name"
+	done)
+	[ -z "$missing" ] || die "this cluster already has these secrets, but this folder lacks them:
+$missing
+Copy secrets/ from your backup, or from the folder that last changed the cluster. Without a copy, see 'Recover lost secrets' in SECRETS.md.
+If the cluster doesn't use one of them, delete its line from secrets.list.
+To start a new cluster from these files, delete secrets.list in a fresh clone, or unpack the zip again."
+}
+
 
 # Verify checksums only when creating secrets, so that edited files don't block a renewal.
 [ -n "$verb" ] || $sha256 -c SHA256SUMS >/dev/null 2>&1 ||
 	die "a shipped file was changed or is missing: run $sha256 -c SHA256SUMS to find it. If it is answers.yaml, run the advisor's bundle command in this folder. Otherwise unpack the file again, and edit it only after running prepare.sh"
 [ -z "$(find . -prune -perm -0002)" ] ||
 	die "this folder is world-writable, so Ansible would ignore its ansible.cfg: move the folder to your home directory"
+
+[ "$verb" = --recover ] || require_listed '^[a-z]'
 
 if [ -n "$old" ]; then
 	[ -d "$old/secrets" ] || die "$old has no secrets folder: specify the folder of the bundle that you installed"
@@ -158,28 +243,82 @@ done <<'PATTERNS'
 /hosts/*/etc/pg-ha/tls/
 /hosts/*/etc/pgbackrest/conf.d/secrets.conf*
 /hosts/*/etc/pgbackrest/trusted.crt
+/hosts/*/replaced
 PATTERNS
-# These are only notes, because a repository can be encrypted, or older than its cluster.
+# This is only a note, because a repository can be encrypted.
 [ -z "$(git ls-files -ci --exclude-per-directory=.gitignore secrets hosts 2>/dev/null)" ] ||
 	printf '%s\n' "prepare.sh: note: git tracks passwords or keys. Replace them if others can read the history. To stop tracking them, run:" \
 		"  cd '$(pwd)' && git ls-files -ciz --exclude-per-directory=.gitignore secrets hosts | xargs -0 git rm -qf --cached" >&2
-[ -n "$old" ] || [ -e secrets/replication ] || [ -z "$(git ls-files prepare.sh 2>/dev/null)" ] ||
-	echo "prepare.sh: note: git doesn't keep secrets, so this run creates new ones. If the cluster already exists, make another clone and restore its secrets/ first" >&2
 
 mkdir -p secrets
 chmod 700 secrets
 [ -z "$old" ] || [ ! -e "$old/secrets/former" ] || cp "$old/secrets/former" secrets/former
+# Also take the secrets of former roles and backups, which the hosts still have. Each CA is copied with its generations.
+if [ -n "$old" ]; then
+	{ lasting "$old" | grep -v 'ca[.]pem$'; cd "$old/secrets"; printf '%s\n' replaced/* certificates/*; } | while read -r name; do
+		if [ -f "$old/secrets/$name" ] && [ ! -e "secrets/$name" ]; then
+			mkdir -p "$(dirname "secrets/$name")"
+			cp "$old/secrets/$name" secrets/new
+			mv secrets/new "secrets/$name"
+		fi
+	done
+fi
+
+# set_aside NAME: keeps a value that the hosts don't have, because it might belong to another cluster.
+set_aside() {
+	[ -e "secrets/$1" ] || return 0
+	mkdir -p secrets/unused
+	mv "secrets/$1" "secrets/unused/$(basename "$1").$(sum_of "$(cat "secrets/$1")")"
+	echo "moved secrets/$1 to secrets/unused/"
+}
+
+# recover NAME FILE [SED_SCRIPT]: saves a host's file, or a part of it, as secrets/NAME.
+recover() {
+	[ -e "$2" ] || die "$2 is missing: first copy the secrets from every host, as in SECRETS.md"
+	sed -n "${3:-p}" "$2" >secrets/new
+	if [ -s secrets/new ] && ! cmp -s secrets/new "secrets/$1"; then
+		set_aside "$1"
+		mkdir -p "$(dirname "secrets/$1")"
+		mv secrets/new "secrets/$1"
+		echo "recovered secrets/$1"
+	fi
+	rm -f secrets/new
+}
+
+# recover_authority NAME FILE: no host has a CA's key. Unless this folder has it, the certificates stand in for the CA.
+recover_authority() {
+	! roots "$1" | cmp -s - "$2" || return 0
+	recover "$1.pem" "$2"
+	set_aside "$1.next.pem"
+	set_aside "$1.old.pem"
+}
+
+if [ "$verb" = --recover ]; then
+	recover replication "$first/patroni_env.conf" 's/^PATRONI_REPLICATION_PASSWORD=//p'
+	recover rewind "$first/patroni_env.conf" 's/^PATRONI_REWIND_PASSWORD=//p'
+	recover restapi "$first/patroni_env.conf" 's/^PATRONI_RESTAPI_PASSWORD=//p'
+	recover application "$first/patroni/application_password"
+	[ -e requests/ca.crt ] || recover_authority ca "$first/pg-ha/tls/ca.crt"
+	recover_authority etcd-ca "$first/pg-ha/tls/etcd-ca.crt"
+	recover certificates/pg1-host.pem hosts/pg1/etc/pg-ha/tls/host.pem
+	recover certificates/pg1-etcd.pem hosts/pg1/etc/pg-ha/tls/etcd.pem
+	recover certificates/pg2-host.pem hosts/pg2/etc/pg-ha/tls/host.pem
+	recover certificates/pg2-etcd.pem hosts/pg2/etc/pg-ha/tls/etcd.pem
+	recover certificates/pg3-host.pem hosts/pg3/etc/pg-ha/tls/host.pem
+	recover certificates/pg3-etcd.pem hosts/pg3/etc/pg-ha/tls/etcd.pem
+	recover certificates/etcd1-etcd.pem hosts/etcd1/etc/pg-ha/tls/etcd.pem
+	recover certificates/etcd2-etcd.pem hosts/etcd2/etc/pg-ha/tls/etcd.pem
+	recover certificates/etcd3-etcd.pem hosts/etcd3/etc/pg-ha/tls/etcd.pem
+	require_listed '^roles/'
+fi
 
 # secret NAME: generates a secret of 48 hex digits, unless it already exists. Secrets are never
 # printed or passed as arguments.
 secret() {
 	if [ -e "secrets/$1" ]; then
-		if [ -n "$old" ] && ! cmp -s "$old/secrets/$1" "secrets/$1"; then
+		if [ -n "$old" ] && [ -e "$old/secrets/$1" ] && ! cmp -s "$old/secrets/$1" "secrets/$1"; then
 			die "secrets/$1 already exists and differs from $old/secrets/$1: use a newly unpacked bundle"
 		fi
-	elif [ -n "$old" ]; then
-		cp "$old/secrets/$1" "secrets/$1.new"
-		mv "secrets/$1.new" "secrets/$1"
 	else
 		openssl rand -hex 24 >"secrets/$1.new"
 		mv "secrets/$1.new" "secrets/$1"
@@ -189,20 +328,18 @@ secret() {
 	fi
 }
 
-# add FILE: writes standard input to the file unless the file already has that content.
+# add FILE: writes standard input to a host's file.
 add() {
 	cat >"$1.new"
-	if [ ! -e "$1" ]; then
-		mv "$1.new" "$1"
-		echo "added $1"
-	elif cmp -s "$1.new" "$1"; then
-		rm "$1.new"
-	elif [ "$verb" = --take ]; then
-		mv "$1.new" "$1"
-	else
-		rm "$1.new"
-		die "$1 does not match secrets/: remove it and run prepare.sh again"
-	fi
+	[ -e "$1" ] || echo "added $1"
+	mv "$1.new" "$1"
+}
+
+# retire VALUE: lets the hosts give up a password or certificate.
+retire() {
+	[ -n "$1" ] || return 0
+	mkdir -p secrets/replaced
+	echo "$1" >"secrets/replaced/$(sum_of "$1")"
 }
 
 # New passwords for a running cluster are first stored as NAME.next. When rotate.yml starts, it runs prepare.sh
@@ -227,7 +364,7 @@ if [ "$verb" = --rotate ]; then
 	exit
 elif [ "$verb" = --take ]; then
 	# rotate.yml uses the checksum of the old passwords to recognise a member that was down.
-	{ cat secrets/former 2>/dev/null || :; $sha256 hosts/*/etc/patroni_env.conf | cut -d' ' -f1; } | sort -u >secrets/former.new
+	{ cat secrets/former 2>/dev/null || :; $sha256 hosts/*/etc/patroni_env.conf hosts/*/etc/patroni/application_password | cut -d' ' -f1; } | sort -u >secrets/former.new
 	mv secrets/former.new secrets/former
 	for name in replication rewind restapi application; do
 		# To cancel, rotate.yml applies the old passwords as if they were new.
@@ -266,28 +403,12 @@ if [ "$verb" = --csr ] || [ -n "$underway" ] || [ -e requests/ca.crt ]; then
 	elsewhere=yes
 fi
 
-# exists FILES: succeeds if any of the files exists. A step can be rerun no matter where it was
-# interrupted.
-exists() {
-	for file; do
-		[ ! -e "$file" ] || return 0
-	done
-	return 1
-}
+# A step can be rerun no matter where it was interrupted.
 if [ "$verb" = --use-ca ] && ! exists secrets/*ca.next.pem secrets/*ca.old.pem; then
 	die "there are no new CAs yet: run renew.yml -e ca=new first"
 elif [ "$verb" = --drop-ca ] && ! exists secrets/*ca.old.pem && exists secrets/*ca.next.pem; then
 	die "the new CAs are not in use yet: run renew.yml -e ca=use first"
 fi
-
-# root_of FILE: prints the last certificate in a chain. issuers_of FILE: prints the intermediate certificates. A CA
-# created by this script has no intermediates.
-root_of() {
-	awk '/BEGIN CERT/ { text = "" } { text = text $0 "\n" } /END CERT/ { last = text } END { printf "%s", last }' "$1"
-}
-issuers_of() {
-	awk '/BEGIN CERT/ { text = ""; inside = 1 } inside { text = text $0 "\n" } /END CERT/ { printf "%s", last; last = text; inside = 0 }' "$1"
-}
 
 # new_authority FILE NAME: creates a CA that is valid for ten years, or copies the CA that you
 # supply.
@@ -308,8 +429,8 @@ new_authority() {
 # signed_all NAME FILES: succeeds if the current CA signed every certificate.
 signed_all() {
 	{ issuers_of "secrets/$1.pem"; root_of "secrets/$1.pem"; } >"secrets/$1.now"
-	for file in hosts/*/etc/pg-ha/tls/"$2"; do
-		openssl verify -CAfile "secrets/$1.now" "$file" >/dev/null 2>&1 || return 1
+	for file in $certificates; do
+		[ "$(basename "$file")" != "$2" ] || openssl verify -CAfile "secrets/$1.now" "$file" >/dev/null 2>&1 || return 1
 	done
 	rm "secrets/$1.now"
 }
@@ -324,13 +445,16 @@ authority() {
 	if [ "$1" = ca ] && [ -n "$elsewhere" ]; then
 		[ -e requests/ca.crt ] || return 0
 		{ awk 1 requests/ca.crt; [ ! -e secrets/ca.pem ] || root_of secrets/ca.pem; } >secrets/ca.new
+		for root in $(certificates_in secrets/ca.crt); do
+			certificates_in secrets/ca.new | grep -qxF "$root" || retire "$root"
+		done
 		mv secrets/ca.new secrets/ca.crt
 		return
 	fi
 	if [ ! -e "secrets/$1.pem" ]; then
 		# The hosts wouldn't trust a newly created CA, so they would reject each other's certificates.
 		! exists "secrets/$1.crt" "${old:-.}/secrets/$1.crt" ||
-			die "secrets/$1.pem, this cluster's CA key, is missing: restore it"
+			die "secrets/$1.pem, this cluster's CA key, is missing: restore it, or see 'Recover lost secrets' in SECRETS.md"
 		new_authority "secrets/$1.pem" "main $1"
 		[ -z "$yours" ] || [ "$1" != ca ] || added=ca
 	elif [ "$verb" = --new-ca ] ||
@@ -338,15 +462,15 @@ authority() {
 		[ -e "secrets/$1.next.pem" ] || new_authority "secrets/$1.next.pem" "main $1"
 		echo "secrets/$1.next.pem is now trusted but not yet used for signing: next, run renew.yml -e ca=use"
 	elif [ "$verb" = --use-ca ] && [ -e "secrets/$1.next.pem" ]; then
+		discard "secrets/$1.old.pem"
 		cp "secrets/$1.pem" "secrets/$1.old.pem"
 		mv "secrets/$1.next.pem" "secrets/$1.pem"
 	elif [ "$verb" = --drop-ca ] && [ -e "secrets/$1.old.pem" ]; then
 		signed_all "$1" "$2" || die "some hosts still have certificates from the old CA: run renew.yml -e ca=use first"
-		rm "secrets/$1.old.pem"
+		discard "secrets/$1.old.pem"
 	fi
-	for file in "secrets/$1.pem" "secrets/$1.next.pem" "secrets/$1.old.pem"; do
-		[ ! -e "$file" ] || root_of "$file"
-	done >"secrets/$1.new"
+	has_key "secrets/$1.pem" || [ -e "secrets/$1.next.pem" ] || echo "secrets/$1.pem has no key: replace the CAs, starting with renew.yml -e ca=new"
+	roots "$1" >"secrets/$1.new"
 	mv "secrets/$1.new" "secrets/$1.crt"
 }
 
@@ -360,6 +484,13 @@ fits() {
 	for name in $(echo "$3" | tr , ' '); do
 		valid_for "$1" "$name" || return 1
 	done
+}
+
+# copy FROM TO: replaces a file in one step, if the first one exists.
+copy() {
+	[ -e "$1" ] || return 0
+	cp "$1" "$2.new"
+	mv "$2.new" "$2"
 }
 
 # request HOST FILE NAMES: creates a local key and a signing request. Installs the signed certificate once it is
@@ -380,6 +511,7 @@ request() {
 		die "$signed does not match requests/$1.csr: have that request signed"
 	fits "$2.new" ca "$3" || die "$signed can't be used: $refused"
 	mv "$2.new" "$2"
+	copy "$2" "$saved"
 	rm "$key" "$signed" "requests/$1.csr"
 	echo "made $2"
 }
@@ -420,10 +552,11 @@ ours() {
 certificate() {
 	file=hosts/$1$2
 	mkdir -p "hosts/$1/etc/pg-ha/tls"
-	if [ -n "$old" ] && [ ! -e "$file" ] && [ -e "$old/$file" ]; then
-		cp "$old/$file" "$file.new"
-		mv "$file.new" "$file"
-	fi
+	# With this copy, every clone has the same certificates. Earlier releases only kept them in hosts/.
+	saved=secrets/certificates/$1-$(basename "$2")
+	[ -e "$saved" ] || copy "$file" "$saved"
+	[ -e "$saved" ] || copy "${old:-.}/$file" "$saved"
+	copy "$saved" "$file"
 	# The local CA keeps signing until the first externally signed certificates arrive.
 	if [ "$3" = ca ] && [ -n "$elsewhere" ] && { [ "$verb" = --csr ] || ! ours "$file"; }; then
 		[ "$verb" != --renew ] || echo "kept $file, which was signed elsewhere: run sh prepare.sh --csr to request a new certificate"
@@ -433,6 +566,10 @@ certificate() {
 			request "$1" "$file" "$4"
 		fi
 		return
+	fi
+	if ! has_key "secrets/$3.pem"; then
+		if [ "$verb" != --renew ] && fits "$file" "$3" "$4"; then return; fi
+		die "$1 needs a new certificate, but secrets/$3.pem has no key: first replace the CAs, with the answers.yaml that is installed"
 	fi
 	case $verb in
 	--renew | --*ca) ;;
@@ -454,6 +591,7 @@ certificate() {
 		die "the new certificate for $1 failed its check with $(openssl version). Keep secrets/$3.pem, because a running cluster needs it. The check said: $refused"
 	}
 	mv "$file.new" "$file"
+	copy "$file" "$saved"
 	echo "made $file"
 }
 
@@ -463,6 +601,18 @@ trust() {
 	[ ! -e "secrets/${2##*/}" ] || cp "secrets/${2##*/}" "hosts/$1$2"
 }
 
+mkdir -p secrets/certificates
+certificates="
+hosts/pg1/etc/pg-ha/tls/host.pem
+hosts/pg1/etc/pg-ha/tls/etcd.pem
+hosts/pg2/etc/pg-ha/tls/host.pem
+hosts/pg2/etc/pg-ha/tls/etcd.pem
+hosts/pg3/etc/pg-ha/tls/host.pem
+hosts/pg3/etc/pg-ha/tls/etcd.pem
+hosts/etcd1/etc/pg-ha/tls/etcd.pem
+hosts/etcd2/etc/pg-ha/tls/etcd.pem
+hosts/etcd3/etc/pg-ha/tls/etcd.pem
+"
 authority ca host.pem
 authority etcd-ca etcd.pem
 # Copy the root certificates first, so that an interruption can't leave a host with a certificate that other hosts
@@ -503,4 +653,12 @@ PATRONI_RESTAPI_PASSWORD=$(cat secrets/restapi)
 EOF
 	add "hosts/$host/etc/patroni/application_password" <secrets/application
 done
+
+# Tell the hosts which of their secrets this folder replaces on purpose.
+rm -f hosts/*/replaced
+if exists secrets/replaced/*; then
+	sums=$(awk '{ print $1 }' secrets/replaced/* | tr -d '\r' | while read -r value; do sum_of "$value"; done)
+	for folder in hosts/*/; do echo "$sums" >"$folder/replaced"; done
+fi
+list_secrets
 echo "ready: the application's password is in secrets/application"

@@ -23,7 +23,7 @@ public record BundleFile(String path, int mode, byte[] bytes) {
 	 * the mode is neither 0644 nor 0755
 	 */
 	public BundleFile {
-		if (!PATH.matcher(GitIgnore.isAt(path) ? path.replace(".gitignore", "gitignore") : path).matches()) {
+		if (!PATH.matcher(GitFiles.isAt(path) ? path.replaceFirst("[.](?=git\\w+$)", "") : path).matches()) {
 			throw new IllegalArgumentException("Invalid bundle path: " + path);
 		}
 		if (mode != PLAIN && mode != RUNNABLE) {

@@ -45,9 +45,11 @@ public final class Bundles {
 		OtherSite.of(plan).ifPresent((other) -> more.addAll(below(OtherSite.FOLDER, other.plan(), components)));
 		KeptServer.of(plan).ifPresent((kept) -> more.addAll(below(KeptServer.FOLDER, kept.interim(), components)));
 		Cluster cluster = Cluster.of(plan, components);
+		List<BundleFile> files = folder(cluster, more);
+		files.add(GitFiles.attributes(files));
 		return new Bundle(
 				cluster.name() + "-" + plan.shape().design().id() + (cluster.platform().smallZip() ? "-configs" : ""),
-				folder(cluster, more));
+				files);
 	}
 
 	/** Wraps a plan's config files and their install script in containers. */
@@ -76,7 +78,7 @@ public final class Bundles {
 
 	private static List<BundleFile> folder(Cluster cluster, List<BundleFile> more) {
 		List<BundleFile> files = new ArrayList<>(more);
-		files.add(GitIgnore.file());
+		files.add(GitFiles.ignore());
 		files.add(runnable(cluster, "prepare.sh", "prepare"));
 		List<BundleFile> own = cluster.platform().installed() ? installer(cluster) : configOnly(cluster);
 		files.addAll(AnsibleFiles.withImports(cluster.paired() ? PairedFiles.of(cluster, own) : own));
@@ -85,8 +87,9 @@ public final class Bundles {
 	}
 
 	private static List<BundleFile> configOnly(Cluster cluster) {
-		List<BundleFile> files = new ArrayList<>(List.of(page(cluster, "README.md", "config_only"),
-				page(cluster, "CONNECT.md", "connect"), runnable(cluster, "install.sh", "config_install")));
+		List<BundleFile> files = new ArrayList<>(
+				List.of(page(cluster, "README.md", "config_only"), page(cluster, "CONNECT.md", "connect"),
+						page(cluster, "SECRETS.md", "secrets"), runnable(cluster, "install.sh", "config_install")));
 		if (cluster.addOns().backedUp()) {
 			files.add(page(cluster, "RESTORE.md", "config_restore_guide"));
 			files.add(runnable(cluster, "restore.sh", "config_restore"));
@@ -105,6 +108,7 @@ public final class Bundles {
 			files.add(AnsibleFiles.copy("renew.yml"));
 		}
 		files.add(AnsibleFiles.copy("rotate.yml"));
+		files.add(AnsibleFiles.copy("fetch-secrets.yml"));
 		files.add(AnsibleFiles.copy("callback_plugins/brief.py"));
 		for (Component component : cluster.components()) {
 			component.playbooks().forEach((path) -> files.add(AnsibleFiles.copy(path)));
@@ -127,6 +131,7 @@ public final class Bundles {
 			files.add(page(cluster, "README.md", "readme"));
 			files.add(page(cluster, "INSTALL.md", "guide"));
 			files.add(page(cluster, "CONNECT.md", "connect"));
+			files.add(page(cluster, "SECRETS.md", "secrets"));
 			files.add(page(cluster, "OPERATIONS.md", "operations"));
 			files.add(page(cluster, "TROUBLESHOOTING.md", "trouble"));
 		}
@@ -213,7 +218,7 @@ public final class Bundles {
 		// Hosts and sites share most of their files.
 		Map<byte[], String> sums = new TreeMap<>(Arrays::compare);
 		return files.stream()
-			.filter((file) -> !GitIgnore.isAt(file.path()))
+			.filter((file) -> !GitFiles.isAt(file.path()))
 			.sorted(Comparator.comparing(BundleFile::path))
 			.map((file) -> sums.computeIfAbsent(file.bytes(), Sha256::hex) + "  " + file.path() + "\n")
 			.collect(Collectors.joining());

@@ -15,7 +15,7 @@ import java.util.Map;
 
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.BundleFile;
-import dev.pghaadvisor.bundle.GitIgnore;
+import dev.pghaadvisor.bundle.GitFiles;
 import dev.pghaadvisor.bundle.Sha256;
 import dev.pghaadvisor.request.AnswersYaml;
 
@@ -67,7 +67,7 @@ final class BundleOutput {
 			boolean replaceable = file.path().equals(Checksums.NAME) ? !this.shipped.isEmpty()
 					: isAsShipped(file.path()) || this.inPlace && file.path().equals(AnswersYaml.NAME);
 			if (Files.exists(this.folder.resolve(file.path()), LinkOption.NOFOLLOW_LINKS) && !replaceable
-					&& !isCurrent(file) && !GitIgnore.isAt(file.path())) {
+					&& !isCurrent(file) && !GitFiles.isAt(file.path())) {
 				edited.add(this.folder.resolve(file.path()).toString());
 			}
 		}
@@ -82,9 +82,9 @@ final class BundleOutput {
 
 	private void update() throws IOException {
 		for (BundleFile file : this.bundle.files().values()) {
-			if (GitIgnore.isAt(file.path())
+			if (GitFiles.isAt(file.path())
 					&& Files.isRegularFile(this.folder.resolve(file.path()), LinkOption.NOFOLLOW_LINKS)) {
-				Files.writeString(this.folder.resolve(file.path()), GitIgnore.missingFrom(text(file.path())),
+				Files.writeString(this.folder.resolve(file.path()), GitFiles.missingFrom(text(file.path()), file),
 						StandardOpenOption.APPEND);
 			}
 			else if (!file.path().equals(Checksums.NAME) && !isCurrent(file)) {

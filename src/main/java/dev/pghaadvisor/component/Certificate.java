@@ -71,6 +71,10 @@ public record Certificate(String host, String file, String authority, List<Strin
 		return names;
 	}
 
+	public String fileName() {
+		return this.file.substring(this.file.lastIndexOf('/') + 1);
+	}
+
 	/** The certificate's names, separated by commas. */
 	public String subjects() {
 		return String.join(",", this.names);

@@ -71,7 +71,7 @@ class BundlesTests {
 			named.add(path);
 		});
 		Set<String> others = new TreeSet<>(bundle.files().keySet());
-		others.removeAll(Set.of("SHA256SUMS", ".gitignore"));
+		others.removeAll(Set.of("SHA256SUMS", ".gitignore", ".gitattributes"));
 		assertThat(named).isEqualTo(others);
 	}
 

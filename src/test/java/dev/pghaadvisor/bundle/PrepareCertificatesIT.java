@@ -237,8 +237,8 @@ class PrepareCertificatesIT {
 		assertThat(run(bundle, "prepare.sh")).isZero();
 		Path tls = bundle.resolve("hosts/pg1/etc/pg-ha/tls");
 		byte[] kept = Files.readAllBytes(tls.resolve("etcd.pem"));
-		Files.copy(bundle.resolve("hosts/pg2/etc/pg-ha/tls/host.pem"), tls.resolve("host.pem"),
-				StandardCopyOption.REPLACE_EXISTING);
+		Files.copy(bundle.resolve("hosts/pg2/etc/pg-ha/tls/host.pem"),
+				bundle.resolve("secrets/certificates/pg1-host.pem"), StandardCopyOption.REPLACE_EXISTING);
 		assertThat(run(bundle, "prepare.sh")).isZero();
 		assertThat(tls.resolve("etcd.pem")).hasBinaryContent(kept);
 		assertThat(Files.readString(tls.resolve("host.pem")))

@@ -32,7 +32,7 @@ class PrepareScriptIT {
 	private Path folder;
 
 	@Test
-	void addsFilesOnlyUnderSecretsAndHosts() throws Exception {
+	void addsOnlyTheSecretsAndTheirList() throws Exception {
 		Path bundle = unpack(this.folder, "one", Design.SIMPLE);
 		Map<String, String> before = content(bundle);
 		assertThat(run(bundle, "prepare.sh")).isZero();
@@ -41,8 +41,11 @@ class PrepareScriptIT {
 		Set<String> added = new TreeSet<>(after.keySet());
 		added.removeAll(before.keySet());
 		Set<String> expected = new TreeSet<>(Set.of("secrets/application", "secrets/replication", "secrets/restapi",
-				"secrets/rewind", "secrets/ca.pem", "secrets/ca.crt", "secrets/etcd-ca.pem", "secrets/etcd-ca.crt"));
+				"secrets/rewind", "secrets/ca.pem", "secrets/ca.crt", "secrets/etcd-ca.pem", "secrets/etcd-ca.crt",
+				"secrets.list"));
 		for (String host : List.of("pg1", "pg2", "pg3")) {
+			expected.add("secrets/certificates/" + host + "-host.pem");
+			expected.add("secrets/certificates/" + host + "-etcd.pem");
 			for (String path : List.of("patroni_env.conf", "patroni/application_password", "pg-ha/tls/ca.crt",
 					"pg-ha/tls/host.pem", "pg-ha/tls/etcd-ca.crt", "pg-ha/tls/etcd.pem")) {
 				expected.add("hosts/" + host + "/etc/" + path);

@@ -61,12 +61,11 @@ class SecretsInGitIT {
 	}
 
 	@Test
-	void warnsInACloneAndAboutTrackedSecrets() throws IOException {
+	void warnsAboutTrackedSecrets() throws IOException {
 		BundleFolders.unpack(this.folder.resolve("cluster"), Sample.RHEL.bundle());
-		assertThat(shell("git init -q ..; git add .; sh prepare.sh")).contains("restore its secrets/")
-			.doesNotContain("git tracks");
+		assertThat(shell("git init -q ..; git add .; sh prepare.sh")).doesNotContain("git tracks");
 		String said = shell("git add -f .; sh prepare.sh");
-		assertThat(said).contains("git tracks").doesNotContain("restore its secrets/");
+		assertThat(said).contains("git tracks");
 		shell(said.lines().filter((line) -> line.startsWith("  cd ")).findFirst().orElseThrow());
 		assertThat(shell("test -s secrets/application; git ls-files")).doesNotContain("secrets/", ".pem",
 				"patroni_env");

@@ -3,6 +3,7 @@
 # run this script as root:
 #   sh preflight.sh SUM [look]    SUM is the SHA-256 of the new patroni_env.conf, or - if there is none. If you pass look, the host isn't
 #                                 claimed for this cluster
+#   sh preflight.sh describe      on your machine: describes this folder's secrets, which the playbooks pass to the host
 set -eu
 # Playbooks pass their own names, because some are about to change versions or roles.
 purpose=${3:-}
@@ -19,6 +20,88 @@ note() {
 refuse_if_any() {
 	[ "$complaints" -eq 0 ] || exit 1
 }
+
+# The checksum of a value. printf is built in, so no secret appears among the processes.
+sum_of() { printf %s "$1" | { sha256sum 2>/dev/null || shasum -a 256; } | cut -c 1-32; }
+
+# Prints each certificate in a file as one line.
+certificates_in() {
+	[ ! -e "$1" ] || awk '/END CERT/ { print text } { text = text $1 } /BEGIN CERT/ { text = "" }' "$1" | tr -d '\r'
+}
+
+# secret_sums ETC: prints NAME:CHECKSUM for each secret in that folder that the hosts must agree on.
+secret_sums() (
+	set +e
+	cd "$1" || exit
+	{
+		sed -n 's/^PATRONI_REPLICATION_PASSWORD=/replication /p; s/^PATRONI_REWIND_PASSWORD=/rewind /p
+			s/^PATRONI_RESTAPI_PASSWORD=/restapi /p' patroni_env.conf
+		sed 's/^/application /' patroni/application_password
+		sed 's,^,roles/,' pg-ha/role_passwords
+		sed -n 's/^repo1-cipher-pass=/backup-passphrase /p' pgbackrest/conf.d/secrets.conf
+		for name in ca etcd-ca; do certificates_in pg-ha/tls/$name.crt | sed "s/^/$name.pem /"; done
+		grep -q '^repo1-s3-key' pgbackrest/conf.d/secrets.conf ||
+			for name in own.pem trusted.crt; do certificates_in pgbackrest/$name | sed 's/^/backup-*.pem /'; done
+	} 2>/dev/null | while read -r name value; do echo "$name:$(sum_of "$value")"; done
+)
+
+# describe_secrets FOLDER: prints what check_secrets needs to know about a host's folder, without any password or key.
+describe_secrets() {
+	[ -d "$1/etc" ] || return 0
+	secret_sums "$1/etc"
+	[ ! -e "$1/replaced" ] || sed 's/^/replaced:/' "$1/replaced"
+	for name in host etcd; do certificates_in "$1/etc/pg-ha/tls/$name.pem" | sed "s/^/$name.pem:/"; done
+}
+
+# A first installation that started nothing can be repeated with other secrets.
+serves_a_cluster() {
+	for sign in /var/lib/postgresql/*/*/PG_VERSION /var/lib/pgsql/*/*/PG_VERSION /var/lib/etcd/*/member \
+		/var/lib/pgbackrest/backup/*/backup.info /var/spool/pgbackrest/archive; do
+		[ ! -e "$sign" ] || return 0
+	done
+	[ ! -e /etc/patroni_env.conf ] && systemctl -q is-active haproxy 2>/dev/null
+}
+
+offers() { echo "$offered" | grep -qxF -- "$1"; }
+as_pem() { while read -r text; do printf '%s\n' '-----BEGIN CERTIFICATE-----' "$text" '-----END CERTIFICATE-----' | fold -w 64; done; }
+
+# stays_trusted CA CERTIFICATE: hosts get their files one by one. The installed and the new certificate must therefore
+# both come from CAs that are trusted before and after.
+stays_trusted() (
+	installed=/etc/pg-ha/tls/$2.pem
+	new=$(echo "$offered" | sed -n "s/^$2.pem://p")
+	if [ -z "$new" ] || [ ! -s "/etc/pg-ha/tls/$1.crt" ]; then exit 0; fi
+	work=$(mktemp -d)
+	trap 'rm -r "$work"' EXIT
+	verifies() { openssl verify -no_check_time -no-CApath -CAfile "$1" -untrusted "$2" "$2" >/dev/null 2>&1; }
+	for root in $(certificates_in "/etc/pg-ha/tls/$1.crt"); do
+		! offers "$1.pem:$(sum_of "$root")" || echo "$root"
+	done | as_pem >"$work/common"
+	echo "$new" | as_pem >"$work/new"
+	verifies "$work/common" "$work/new" || exit 1
+	# A certificate that is already broken can be replaced.
+	verifies "$work/common" "$installed" || ! verifies "/etc/pg-ha/tls/$1.crt" "$installed"
+)
+
+# check_secrets DESCRIPTION: this host only gives up a secret that the folder has in secrets/replaced.
+check_secrets() {
+	offered=$(echo "$1" | tr ' ' '\n') foreign=
+	serves_a_cluster || return 0
+	foreign=$(secret_sums /etc | while IFS=: read -r name sum; do
+		if offers "$name:$sum" || offers "replaced:$sum"; then continue; fi
+		! echo "$offered" | cut -d: -f1 | grep -qxF -- "$name" || echo "secrets/$name"
+	done | uniq | paste -sd ' ')
+	if [ -n "$foreign" ]; then
+		complain "this host's cluster has other values for $foreign. Restore secrets/ from the folder that last changed the cluster, and run sh prepare.sh. In a newly unpacked zip, run sh prepare.sh --from OLD_DIR. For other cases, see 'If a host refuses' in SECRETS.md"
+	elif ! stays_trusted ca host || ! stays_trusted etcd-ca etcd; then
+		complain "these certificates skip a step in replacing the CAs, so the hosts would reject each other: see 'If a host refuses' in SECRETS.md"
+	fi
+}
+
+if [ "$*" = describe ]; then
+	describe_secrets "$(dirname "$0")" | tr '\n' ' '
+	exit
+fi
 
 [ "$(id -u)" -eq 0 ] || complain "run this as root"
 # shellcheck source=/dev/null
@@ -104,6 +187,7 @@ check_clock() {
 
 # site.yml passes the dates, because it hasn't copied the certificates yet.
 check_clock "${4:-$(start_dates "$(dirname "$0")")}"
+check_secrets "${5:-$(describe_secrets "$(dirname "$0")")}"
 
 # The files were written for these versions. In other versions, the same setting might mean something
 # else.

@@ -1,8 +1,11 @@
 #!/bin/sh
 # Tells Keepalived whether this host can have the VIP. To try it, use the command in keepalived.conf.
-# Fails if HAProxy on this host doesn't respond.
+# Fails if HAProxy on this host doesn't respond. Starting curl costs more than its requests, so this one also makes the
+# first request of each check below. A healthy host needs no other.
 alive() {
-    /usr/bin/curl --noproxy '*' -fsS -o /dev/null -m 2.8 http://127.0.0.1:7000/alive
+    answers=$(/usr/bin/curl --noproxy '*' --fail-early -fsS -o /dev/null -m 2.8 -w '%{http_code} ' http://127.0.0.1:7000/alive \
+        --next --noproxy '*' -m 0.7 http://127.0.0.1:7000/writable)
+    case $answers in "200 "*) ;; *) return 1 ;; esac
 }
 
 # writable ADDRESS yes|no: passes if that HAProxy gives this answer. One with earlier files gives neither.
@@ -13,7 +16,7 @@ writable() {
 # Passes if another HAProxy reaches the leader while this one doesn't, as after one link has broken. In a failover,
 # they only disagree until their next health checks, so this asks both again.
 stranded() {
-    writable 127.0.0.1 no || return 1
+    [ "$answers" = "200 no" ] || return 1
     peers="192.0.2.32"
     for peer in $peers; do
         writable "$peer" yes || continue

@@ -1,0 +1,56 @@
+@param dev.pghaadvisor.bundle.Cluster cluster
+!{boolean etcd = cluster.tls() && !cluster.existingEtcd();}
+@template.secrets.check()
+refuse_other_secrets() {
+	check_secrets "$(describe_secrets "$folder")"
+	refuse_if_any
+}
+
+list_secrets() {
+${cluster.byHost("config_secret_paths")}
+}
+
+# The user who ran sudo fetches the copies with scp.
+export_secrets() {
+	rm -rf pg-ha-export
+	mkdir -m 700 pg-ha-export
+	for file in $(list_secrets); do install -D -m 600 "$file" "pg-ha-export/$host$file"; done
+	chown -R "@raw${SUDO_UID:-0}@endraw" pg-ha-export
+}
+
+# etcd reads its certificate for every connection, so it must never see half a file.
+replace_certificate() {
+	case $4 in
+	*.pem | *.crt)
+		install -o "$1" -g "$2" -m "$3" "$folder$4" "$4.new"
+		mv "$4.new" "$4"
+		;;
+	esac
+}
+
+@if(etcd)
+etcd_is_whole() {
+	@for(var endpoint : cluster.view().etcd().endpoints())
+	${cluster.view().curlToEtcd()} -fsS -m 5 https://${endpoint.hostAndPort()}/health || return
+	@endfor
+}
+
+@endif
+install_certificates() {
+	each_file replace_certificate
+	for service in $services; do
+		case $service in
+		@if(etcd)
+		etcd)
+			# etcd only reads its CAs at the start. It can't spare this member while another one is down.
+			await etcd etcd_is_whole
+			systemctl restart etcd
+			await etcd etcd_is_whole
+			;;
+		@endif
+		patroni) systemctl try-reload-or-restart patroni${cluster.addOns().pooled() ? " pgbouncer" : ""} ;;
+		haproxy) systemctl try-reload-or-restart haproxy ;;
+		pgbackrest) systemctl try-restart pgbackrest ;;
+		esac
+	done
+}

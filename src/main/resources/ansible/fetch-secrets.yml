@@ -1,0 +1,40 @@
+# Copies the hosts' passwords and certificates into hosts/, and changes nothing on the hosts. See SECRETS.md.
+#   ansible-playbook fetch-secrets.yml && sh prepare.sh --recover
+- name: Check the inventory
+  ansible.builtin.import_playbook: plays/has-hosts.yml
+
+- name: Copy the secrets from the hosts
+  hosts: all
+  any_errors_fatal: true
+  gather_facts: false
+  vars:
+    pg_ha_paths: "{{ here.files | selectattr('secret') | map(attribute='path') | map('regex_replace', '^', '.') | list }}"
+  tasks:
+    # The next task hides its output, including the reason for a failure.
+    - name: Check that the host has its secrets
+      ansible.builtin.command:
+        argv: "{{ ['wc', '-c', '/dev/null'] + pg_ha_paths }}"
+        chdir: /
+      changed_when: false
+
+    - name: Read the secrets
+      ansible.builtin.command:
+        argv: "{{ ['sh', '-c', 'tar -cz --mode=600 \"$@\" | base64', 'read'] + pg_ha_paths }}"
+        chdir: /
+      register: pg_ha_secrets
+      changed_when: false
+      no_log: true
+      when: pg_ha_paths | length > 0
+
+    - name: Save them in this folder
+      ansible.builtin.command:
+        argv: "{{ ['sh', '-c', 'openssl base64 -d | tar -xzof - \"$@\"', 'save'] + pg_ha_paths }}"
+        chdir: "{{ root_of_files }}"
+        stdin: "{{ pg_ha_secrets.stdout }}"
+      vars:
+        ansible_become: false
+      delegate_to: localhost
+      become: false
+      changed_when: true
+      no_log: true
+      when: pg_ha_secrets is not skipped

@@ -1,0 +1,160 @@
+package dev.pghaadvisor.bundle;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import dev.pghaadvisor.support.Command;
+import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Requirement;
+import dev.pghaadvisor.support.Requires;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Uses clones of a cluster's folder. A folder stands in for the first host's disk. */
+@Requires({ Requirement.SHELL, Requirement.HOST_SHELL, Requirement.GIT })
+@Exhaustive
+class SecondCopyIT {
+
+	private static final String FUNCTIONS = """
+			. ../check.sh
+			prepare() { sh prepare.sh "$@" >/dev/null; }
+			refused() { if "$@" 2>&1; then exit 1; fi; }
+			complain() { echo "$*"; exit 1; }
+			install() ( check_secrets "$(describe_secrets hosts/pg1)"; cp -r hosts/pg1/etc ../host/ )
+			clone() {
+				git init -q; git add .; git -c user.name=test -c user.email=test@example.com commit -qm test
+				git -c core.autocrlf=true clone -q . ../two
+				cd ../two
+			}
+			recover() {
+				(cd ../one && git ls-files -oi --exclude-standard | grep hosts/ | tar -cT -) | tar -x
+				prepare --recover
+				prepare
+			}
+			own_ca() {
+				mkdir "../$1"
+				openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj "/CN=$1" -keyout "../$1/ca.key" \\
+					-addext keyUsage=critical,keyCertSign -out "../$1/ca.crt" 2>/dev/null
+			}
+			""";
+
+	private static final Sample WITH_A_ROLE = Sample.DEFAULT.with(Map.of(),
+			Map.of("databaseRoles", List.of("billing billing=owner")));
+
+	@TempDir
+	private Path folder;
+
+	@Test
+	void aCloneNeedsEverySecretAndThenHasTheSameFiles() throws IOException {
+		assertThat(run(WITH_A_ROLE, """
+				prepare; clone
+				cp -r ../one/secrets .
+				for name in $(sed 1d secrets.list); do
+					mv secrets/$name ../aside; refused prepare; test ! -e secrets/$name; mv ../aside secrets/$name
+				done
+				prepare
+				diff -r hosts ../one/hosts
+				test -z "$(git status --porcelain)"
+				git check-attr linguist-generated answers.yaml hosts/pg1/install.sh
+				""")).contains("  secrets/rewind", "  secrets/etcd-ca.pem", "  secrets/backup-passphrase",
+				"  secrets/roles/billing", "  secrets/backup-database.pem",
+				"answers.yaml: linguist-generated: unspecified", "install.sh: linguist-generated: set");
+	}
+
+	@Test
+	void aHostNamesEverySecretOfAnotherCluster() throws IOException {
+		assertThat(run(WITH_A_ROLE, """
+				prepare; install; clone
+				rm secrets.list; prepare; refused install
+				rm -r ../host/var; install
+				""")).contains("secrets/replication secrets/rewind secrets/restapi secrets/application "
+				+ "secrets/roles/billing secrets/backup-passphrase secrets/ca.pem secrets/etcd-ca.pem secrets/backup-*.pem.");
+	}
+
+	@Test
+	void aHostTakesSecretsThatAreReplacedOnPurposeAndThenRefusesTheOldOnes() throws IOException {
+		assertThat(run(WITH_A_ROLE, """
+				prepare; install; cp -r . ../stale
+				rm secrets/roles/billing; refused prepare
+				rm hosts/*/etc/pg-ha/role_passwords secrets/backup-*.pem; prepare; install
+				for step in --renew --new-ca --use-ca --drop-ca; do prepare $step; install; done
+				cd ../stale; refused install
+				""")).contains("for secrets/roles/billing secrets/ca.pem secrets/etcd-ca.pem secrets/backup-*.pem.");
+	}
+
+	@Test
+	void aHostRefusesToSkipAStepInReplacingTheCas() throws IOException {
+		assertThat(run(WITH_A_ROLE, """
+				prepare; install; prepare --new-ca; cp -r . ../new
+				prepare --use-ca; refused install
+				(cd ../new; install)
+				prepare --drop-ca; refused install
+				""").lines()).hasSize(2).allMatch((line) -> line.contains("skip a step"));
+	}
+
+	@Test
+	void aHostFollowsToAnOwnCaAndAnExternalSigner() throws IOException {
+		assertThat(run(WITH_A_ROLE,
+				"""
+						own_ca near; own_ca far
+						for step in '' '--ca ../near' --use-ca --drop-ca; do prepare $step; install; done
+						mkdir requests; cp ../far/ca.crt requests/; prepare --renew; install
+						prepare --csr
+						for host in pg1 pg2 pg3; do
+							openssl x509 -req -in requests/$host.csr -CA ../far/ca.crt -CAkey ../far/ca.key -copy_extensions copy -out requests/$host.crt
+						done
+						prepare --csr; install
+						rm secrets/ca.pem; prepare --renew; install
+						clone; recover; prepare --new-ca; install
+						openssl x509 -noout -issuer -nameopt RFC2253 -in ../host/etc/pg-ha/tls/host.pem
+						"""))
+			.contains("issuer=CN=far");
+	}
+
+	@Test
+	void twoSitesAreRecoveredInTheMiddleOfReplacingTheirCas() throws IOException {
+		assertThat(run(Sample.STANDBY, """
+				prepare; prepare --new-ca; rm second/uninstalled; install; clone; recover
+				diff -r hosts ../one/hosts; diff -r second/hosts ../one/second/hosts
+				refused prepare --renew
+				for step in --new-ca --use-ca --drop-ca; do prepare $step; install; rm second/uninstalled; done
+				grep -c BEGIN secrets/ca.crt secrets/etcd-ca-second.crt
+				""")).contains("has no key", "secrets/ca.crt:1", "secrets/etcd-ca-second.crt:1");
+	}
+
+	@Test
+	void suppliedCredentialsAreRecoveredAndASurvivingCaKeyIsKept() throws IOException {
+		assertThat(run(Sample.EXISTING_ETCD.with(Map.of("backups", "s3"), Map.of()), """
+				own_ca own; mkdir -p secrets/etcd
+				for name in s3-key s3-secret etcd/username; do echo "$name+=" >secrets/$name; done
+				printf '%s\\n' 'a "b" $c \\d' >secrets/etcd/password
+				cp ../own/ca.key secrets/etcd/client.key
+				for name in s3-ca.crt etcd/ca.crt etcd/client.crt; do cp ../own/ca.crt secrets/$name; done
+				prepare; clone
+				mkdir secrets; cp ../one/secrets/ca.pem secrets/; echo from-another-cluster >secrets/backup-passphrase
+				recover
+				diff -r -x unused secrets ../one/secrets
+				cat secrets/unused/*
+				""")).isEqualTo("from-another-cluster\n");
+	}
+
+	private String run(Sample sample, String script) throws IOException {
+		Path host = this.folder.resolve("host");
+		Files.createDirectories(host.resolve("etc"));
+		Files.createDirectories(host.resolve("var/lib/etcd/main/member"));
+		Files.writeString(this.folder.resolve("check.sh"),
+				Templates.render("secrets/check", Map.of()).replaceAll("(?<=[\\s\"=])/(etc|var)\\b", host + "$0"));
+		Map<String, String> environment = new HashMap<>(
+				Map.of("PATH", System.getenv().getOrDefault("PATH", ""), "GIT_CONFIG_GLOBAL", "/dev/null"));
+		Requirement.SHELL.addTo(environment);
+		Path cluster = BundleFolders.unpack(this.folder.resolve("one"), sample.bundle());
+		return new Command(List.of("sh", "-euc", FUNCTIONS + script), environment, cluster, 300).run().orThrow();
+	}
+
+}

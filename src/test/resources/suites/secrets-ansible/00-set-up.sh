@@ -1,0 +1,3 @@
+deploy
+clone new one
+sh prepare.sh

@@ -1,0 +1,1 @@
+fail_over_and_restore

@@ -1,0 +1,10 @@
+# Gives an earlier script zip's cluster today's files. Two clones take turns, and then recover their lost secrets.
+version: 2
+inventory:
+  vip: 10.77.5.50/24
+  backupHostName: bk-a
+  backupHostAddress: 10.77.5.29
+  hosts:
+    - { name: db-a, address: 10.77.5.21 }
+    - { name: db-b, address: 10.77.5.22 }
+    - { name: db-c, address: 10.77.5.23 }

@@ -24,6 +24,8 @@ Keep your server: [keep-server/02-join, keep-server/03-fail-over, keep-server/05
 Switch between sites: [two-servers/02-switch, two-sites-full/02-switch, earlier-pair/02-switch, small-site/01-switch, standby-upgrade/00-set-up]
 Take over from a lost site: [two-servers/04-take-over, two-sites-full/04-take-over, standby-upgrade/02-both-lost, small-site/02-late-link, life/09-first-site-lost]
 Change passwords: [operations/04-rotate, simple-deployment/Rotate all passwords while a client writes, life/07-rotate]
+Recover lost secrets: [secrets-ansible/02-recover]
+Recover lost secrets with the script zip: [secrets-script/02-recover]
 Renew certificates: [add-ons/11-renew-certificates, add-ons-s3/11-renew-certificates]
 Keep the VIP, sessions and backup in an automatic update: [automatic-updates/01-update-openssl]
 Minor update: [minor-update/01-update, extensions/01-update]

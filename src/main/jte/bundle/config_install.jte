@@ -18,7 +18,7 @@
 #
 # SECRETS.md has the steps around these commands.
 #   sh install.sh certificates               replaces the certificates, restarts etcd and reloads the other services
-#   sh install.sh export                     copies this host's secrets to pg-ha-export/
+#   sh install.sh export                     copies this host's secrets to exported-secrets/
 set -eu
 umask 022
 PATH=$PATH:/usr/sbin:/sbin

@@ -10,7 +10,7 @@
 !{var withLogin = "sh -ac '. /etc/patroni_env.conf" + (cluster.existingEtcd() ? "; . /etc/patroni/etcd/environment" : "") + "; " + patronictl;}
 # ${cluster.name()}: PostgreSQL ${platform.postgresql()} on ${el ? "RHEL, Rocky or AlmaLinux " + platform.distribution().release() : platform.title()}
 
-@template.secrets.owned()
+@template.bundle.secrets_owned()
 @if(el)
 **Never installed on RHEL.** `install.sh` has only run on Debian hosts with firewalld, RHEL's paths, and stand-ins for dnf and SELinux's tools. Try it on test hosts first. There are no exporters.
 @else

@@ -1,6 +1,6 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{boolean etcd = cluster.tls() && !cluster.existingEtcd();}
-@template.secrets.check()
+@template.bundle.secrets_check(tls = cluster.tls())
 refuse_other_secrets() {
 	check_secrets "$(describe_secrets "$folder")"
 	refuse_if_any
@@ -12,10 +12,10 @@ ${cluster.byHost("config_secret_paths")}
 
 # The user who ran sudo fetches the copies with scp.
 export_secrets() {
-	rm -rf pg-ha-export
-	mkdir -m 700 pg-ha-export
-	for file in $(list_secrets); do install -D -m 600 "$file" "pg-ha-export/$host$file"; done
-	chown -R "@raw${SUDO_UID:-0}@endraw" pg-ha-export
+	rm -rf exported-secrets
+	mkdir -m 700 exported-secrets
+	for file in $(list_secrets); do install -D -m 600 "$file" "exported-secrets/$host$file"; done
+	chown -R "@raw${SUDO_UID:-0}@endraw" exported-secrets
 }
 
 # etcd reads its certificate for every connection, so it must never see half a file.

@@ -25,7 +25,7 @@ refuse_if_any() {
 	[ "$complaints" -eq 0 ] || exit 1
 }
 
-@template.secrets.check()
+@template.bundle.secrets_check(tls = host.view().tls())
 if [ "$*" = describe ]; then
 	describe_secrets "$(dirname "$0")" | tr '\n' ' '
 	exit

@@ -80,7 +80,7 @@ ${""}
 @if(cluster.tls())
 @template.tls.roots()
 @endif
-@template.secrets.sums()
+@template.bundle.secrets_sums()
 # exists FILES: succeeds if any of the files exists.
 exists() {
 	for one; do
@@ -91,7 +91,7 @@ exists() {
 
 first=hosts/${cluster.firstDatabase()}/etc
 @if(!cluster.second())
-@template.secrets.list(cluster = cluster)
+@template.bundle.secrets_list(cluster = cluster)
 @endif
 ${""}
 # Verify checksums only when creating secrets, so that edited files don't block a renewal.
@@ -177,7 +177,7 @@ if [ -n "$old" ]; then
 fi
 @endif
 ${""}
-@template.secrets.recover(cluster = cluster)
+@template.bundle.secrets_recover(cluster = cluster)
 # secret NAME: generates a secret of 48 hex digits, unless it already exists. Secrets are never
 # printed or passed as arguments.
 secret() {

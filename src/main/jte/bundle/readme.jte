@@ -10,7 +10,7 @@
 !{var memory = SizeConcerns.memory(cluster.plan());}
 # ${cluster.name()}: PostgreSQL ${cluster.platform().postgresql()} ${cluster.single() ? "on " + (cluster.hasStandbyServer() ? "two servers" : "one server") : "with high availability"}
 
-@template.secrets.owned()
+@template.bundle.secrets_owned()
 | host | address | runs |
 |---|---|---|
 @for(HostFiles host : cluster.hosts())

@@ -48,8 +48,8 @@ ansible-playbook fetch-secrets.yml${cluster.paired() ? " && (cd second && ansibl
 @if(!host.secrets().isEmpty())
 ${ssh.copy(host.name(), "install.sh")} &&
 ${ssh.install(host.name(), "export", java.util.List.of())} &&
-scp -r ${ssh.options(host.name())}${ssh.copyTo(host.name())}:pg-ha-export/${host.name()} hosts/ &&
-ssh -n ${ssh.options(host.name())}${ssh.to(host.name())} rm -r pg-ha-export &&
+scp -r ${ssh.options(host.name())}${ssh.copyTo(host.name())}:exported-secrets/${host.name()} hosts/ &&
+ssh -n ${ssh.options(host.name())}${ssh.to(host.name())} rm -r exported-secrets &&
 @endif
 @endfor
 @endif
@@ -69,7 +69,7 @@ Look for the zip, or for `generated-from.yaml`, which has the same answers. Othe
 Run the commands above in the new folder. ${ansible ? "Then `ansible-playbook --check --diff --tags files site.yml` shows how the files differ from the hosts'." : "Then copy each host's folder to it, where `sh install.sh check` names the files that differ."} Before you install anything, correct `answers.yaml` until you understand every difference. After each edit, run the advisor's `bundle --not-installed` and `sh prepare.sh`.
 
 @if(!ansible && (cluster.tls() || cluster.addOns().backupHost()))
-@template.secrets.guide_certificates(cluster = cluster)
+@template.bundle.secrets_guide_certificates(cluster = cluster)
 
 @endif
 @if(backups)

@@ -50,7 +50,8 @@ pools() {
 @template.keepalived.haproxy_checks(host = host)
 # reaches ADDRESS: passes if that member's Patroni answers. The first call takes the result from alive.
 reaches() {
-    known=@raw${first_member:-}@endraw first_member=
+    known=$first_member
+    unset first_member
     [ -z "$known" ] || return "$known"
     ${curl} -sS -o /dev/null -m ${host.others(Role.POSTGRESQL).size() > 2 && host.etcd().witnesses().isEmpty() ? "0.6" : "0.9"} "${host.urls().patroni("$1")}/liveness"
 }

@@ -28,7 +28,9 @@ stranded() {
     peers="${host.otherAddresses(Role.HAPROXY)}"
     @if(asksMember && host.others(Role.HAPROXY).size() > 1)
     # The first one goes last if it has just been silent.
-    [ "$first_member" = 0 ] || peers="@raw${peers#* } ${peers%% *}@endraw"
+    if [ "$first_member" -ne 0 ]; then
+        peers="${host.otherAddresses(Role.HAPROXY).replaceFirst("(\\S+) (.*)", "$2 $1")}"
+    fi
     @endif
     for peer in $peers; do
         writable "$peer" yes || continue

@@ -1,7 +1,9 @@
 # Copies the hosts' passwords and certificates into hosts/, and changes nothing on the hosts. See SECRETS.md.
 #   ansible-playbook fetch-secrets.yml && sh prepare.sh --recover
-- name: Check the inventory
-  ansible.builtin.import_playbook: plays/has-hosts.yml
+- name: Look for unfinished operations
+  ansible.builtin.import_playbook: plays/guard.yml
+  vars:
+    pg_ha_playbook: look
 
 - name: Copy the secrets from the hosts
   hosts: all
@@ -38,3 +40,9 @@
       changed_when: true
       no_log: true
       when: pg_ha_secrets is not skipped
+
+- name: Sum up
+  ansible.builtin.import_playbook: plays/summary.yml
+  vars:
+    pg_ha_summary: The hosts' secrets are in hosts/. Before the next playbook, run sh prepare.sh --recover.
+    pg_ha_next: verify.yml

@@ -148,8 +148,8 @@ class SecondCopyIT {
 		Path host = this.folder.resolve("host");
 		Files.createDirectories(host.resolve("etc"));
 		Files.createDirectories(host.resolve("var/lib/etcd/main/member"));
-		Files.writeString(this.folder.resolve("check.sh"),
-				Templates.render("secrets/check", Map.of()).replaceAll("(?<=[\\s\"=])/(etc|var)\\b", host + "$0"));
+		Files.writeString(this.folder.resolve("check.sh"), Templates.render("bundle/secrets_check", Map.of("tls", true))
+			.replaceAll("(?<=[\\s\"=])/(etc|var)\\b", host + "$0"));
 		Map<String, String> environment = new HashMap<>(
 				Map.of("PATH", System.getenv().getOrDefault("PATH", ""), "GIT_CONFIG_GLOBAL", "/dev/null"));
 		Requirement.SHELL.addTo(environment);

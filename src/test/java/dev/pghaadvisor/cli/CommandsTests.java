@@ -197,7 +197,7 @@ class CommandsTests {
 		assertThat(bundle()).isZero();
 		try (Stream<Path> files = Files.walk(this.output)) {
 			assertThat(files.filter(Files::isRegularFile))
-				.hasSize(Files.readAllLines(this.output.resolve("SHA256SUMS")).size() + 2);
+				.hasSize(Files.readAllLines(this.output.resolve("SHA256SUMS")).size() + 3);
 		}
 	}
 

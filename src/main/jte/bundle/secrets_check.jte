@@ -1,5 +1,5 @@
-<%-- Both installers share this check. They supply complain. --%>@template.secrets.sums()
-@raw
+@param boolean tls
+<%-- Both installers share this check. They supply complain. --%>@template.bundle.secrets_sums()
 # secret_sums ETC: prints NAME:CHECKSUM for each secret in that folder that the hosts must agree on.
 secret_sums() (
 	set +e
@@ -10,7 +10,9 @@ secret_sums() (
 		sed 's/^/application /' patroni/application_password
 		sed 's,^,roles/,' pg-ha/role_passwords
 		sed -n 's/^repo1-cipher-pass=/backup-passphrase /p' pgbackrest/conf.d/secrets.conf
+		@if(tls)
 		for name in ca etcd-ca; do certificates_in pg-ha/tls/$name.crt | sed "s/^/$name.pem /"; done
+		@endif
 		grep -q '^repo1-s3-key' pgbackrest/conf.d/secrets.conf ||
 			for name in own.pem trusted.crt; do certificates_in pgbackrest/$name | sed 's/^/backup-*.pem /'; done
 	} 2>/dev/null | while read -r name value; do echo "$name:$(sum_of "$value")"; done
@@ -21,7 +23,9 @@ describe_secrets() {
 	[ -d "$1/etc" ] || return 0
 	secret_sums "$1/etc"
 	[ ! -e "$1/replaced" ] || sed 's/^/replaced:/' "$1/replaced"
+	@if(tls)
 	for name in host etcd; do certificates_in "$1/etc/pg-ha/tls/$name.pem" | sed "s/^/$name.pem:/"; done
+	@endif
 }
 
 # A first installation that started nothing can be repeated with other secrets.
@@ -34,6 +38,7 @@ serves_a_cluster() {
 }
 
 offers() { echo "$offered" | grep -qxF -- "$1"; }
+@if(tls)
 as_pem() { while read -r text; do printf '%s\n' '-----BEGIN CERTIFICATE-----' "$text" '-----END CERTIFICATE-----' | fold -w 64; done; }
 
 # stays_trusted CA CERTIFICATE: hosts get their files one by one. The installed and the new certificate must therefore
@@ -54,6 +59,7 @@ stays_trusted() (
 	verifies "$work/common" "$installed" || ! verifies "/etc/pg-ha/tls/$1.crt" "$installed"
 )
 
+@endif
 # check_secrets DESCRIPTION: this host only gives up a secret that the folder has in secrets/replaced.
 check_secrets() {
 	offered=$(echo "$1" | tr ' ' '\n') foreign=
@@ -64,8 +70,9 @@ check_secrets() {
 	done | uniq | paste -sd ' ')
 	if [ -n "$foreign" ]; then
 		complain "this host's cluster has other values for $foreign. Restore secrets/ from the folder that last changed the cluster, and run sh prepare.sh. In a newly unpacked zip, run sh prepare.sh --from OLD_DIR. For other cases, see 'If a host refuses' in SECRETS.md"
+	@if(tls)
 	elif ! stays_trusted ca host || ! stays_trusted etcd-ca etcd; then
 		complain "these certificates skip a step in replacing the CAs, so the hosts would reject each other: see 'If a host refuses' in SECRETS.md"
+	@endif
 	fi
 }
-@endraw

@@ -1,5 +1,7 @@
 # Compares the CPU time of an idle default cluster, and how soon its VIP moves, with an earlier release.
 version: 2
+answers:
+  criticality: business
 inventory:
   vip: 10.77.5.50/24
   backupHostName: bk-a

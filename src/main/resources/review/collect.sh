@@ -16,7 +16,7 @@ pipefail echo printf sleep timeout sudo sh bash env hostname curl wget grep egre
 pg_isready psql select SELECT pg_is_in_recovery patronictl pgrep pidof pkill kill killall ps nc systemctl service is-active status stop
 haproxy pgbouncer keepalived patroni postgres postmaster localhost GET HEAD OPTIONS OK %{http_code} http_code role .role state .state
 running master primary leader replica standby_leader script misc_path t f alive answers leads pools together twice logger ip address show to member -4
-continue writable stranded peer yes no reaches unset'
+continue writable stranded peer yes no reaches unset first_member'
 
 # Each format that the review reads has one of these lines. Secrets in other formats can't be recognised.
 formats='^#! ?/|^(scope|restapi|bootstrap|postgresql|etcd3?|ttl|loop_wait|services|data-dir|(listen|advertise)-[a-z]+-urls|initial-cluster|trigger-key|nodename):

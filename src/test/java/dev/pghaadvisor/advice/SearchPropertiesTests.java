@@ -16,6 +16,7 @@ import dev.pghaadvisor.advice.layout.Standing;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.advice.planner.Planner;
 import dev.pghaadvisor.forecast.Assessment;
+import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.forecast.Survival;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.settings.Watchdog;
@@ -176,12 +177,17 @@ class SearchPropertiesTests {
 	private static double figure(Assessment cluster, String limit) {
 		return switch (limit) {
 			case "rto" -> cluster.outage().unbounded() ? Double.POSITIVE_INFINITY : cluster.outage().seconds();
-			case "rpo" -> cluster.shape().single() ? Double.POSITIVE_INFINITY : cluster.loss().seconds();
+			case "rpo" -> cluster.shape().single() ? Double.POSITIVE_INFINITY : lossInOneFailure(cluster.loss());
 			default -> 100 - Double.parseDouble(cluster.availability().percent());
 		};
 	}
 
-	private static boolean isStrongerSomewhere(Trial one, Trial other) {
+	/** The bound after a second failure can grow, because waiting commits allow a higher lag limit. */
+private static double lossInOneFailure(DataLoss loss) {
+return loss.rare() ? 0 : loss.seconds();
+}
+
+private static boolean isStrongerSomewhere(Trial one, Trial other) {
 		List<Boolean> own = guarantees(one);
 		List<Boolean> others = guarantees(other);
 		return IntStream.range(0, own.size()).anyMatch((index) -> own.get(index) && !others.get(index));

@@ -34,7 +34,7 @@ public final class Sample {
 	static final Sample IMPORT = Persona.WIKI.sample().with(Map.of("existing-data", "other"), Map.of()).named("import");
 
 	static final Sample STANDBY = Persona.MONITORING.sample()
-		.with(Map.of("sites", "two", "rpo", "seconds", "backups", "host"), Map.of())
+		.with(Map.of("sites", "two", "rpo", "seconds", "backups", "host"), Map.of("design", "simple"))
 		.named("standby");
 
 	/**

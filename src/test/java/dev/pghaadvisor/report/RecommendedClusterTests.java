@@ -84,8 +84,8 @@ class RecommendedClusterTests {
 
 	@Test
 	void aFourthDatabaseHostHasAReason() {
-		Decision decision = view(consult("host-failures=two&hosts=five", Map.of())).decision();
-		assertThat(decision.sizing().toString()).contains("The fourth database host", "five members");
+		DesignReasons reasons = view(consult("host-failures=two&hosts=five", Map.of())).designReasons();
+assertThat(reasons.topics().get(3).consequence()).contains("With 4 database hosts, two can fail", "etcd has 5 members");
 	}
 
 	@Test

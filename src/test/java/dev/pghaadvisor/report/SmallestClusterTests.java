@@ -29,11 +29,11 @@ class SmallestClusterTests {
 			connections=over-500 | 4 | Add PgBouncer before you buy RAM
 			criticality=revenue&availability=99.99&team=dba-on-call | 4 | You need 9 machines instead of 4
 			criticality=mission-critical&availability=99.99&team=dba-on-call | 4 | You need 9 machines instead of 4
-			criticality=mission-critical&host-failures=two | 5 | The fourth database host
-			sites=two | 5 | second site needs its own copy
+			criticality=mission-critical&host-failures=two | 5 | With 4 database hosts, two can fail
+			sites=two | 5 | second site gets one standby server
 			criticality=internal&sites=two-and-witness | 4 | witness
 			criticality=mission-critical&workload=large | 9 | large and mission-critical
-			criticality=mission-critical&workload=large&host-failures=two | 11 | The fourth database host
+			criticality=mission-critical&workload=large&host-failures=two | 11 | With 4 database hosts, two can fail
 			failover-errors=not-tolerated | 6 | A broken connection is an incident
 			failover-errors=not-tolerated&hosts=three | 4 | your limit is 3
 			""")
@@ -58,15 +58,14 @@ class SmallestClusterTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "existing-data=managed&hosts=one&network=other-cloud&backups=s3&routing=pooling, rto",
+	@CsvSource({ "existing-data=managed&hosts=one&network=other-cloud&backups=s3&routing=pooling, rto host-failures",
 			"replication=quorum, rpo", "platform=rhel-9, monitoring", "team=none, availability" })
-	void aDefaultThatAChoiceRulesOutIsAConsequence(String query, String question) {
+	void aDefaultThatAChoiceRulesOutIsAConsequence(String query, String questions) {
 		ReportView view = view(query, Map.of());
 		assertThat(view.decision().unmet()).extracting(Decision.Verdict::question, Decision.Verdict::status)
-			.containsExactly(tuple(question, "consequence"));
+			.containsExactlyElementsOf(Stream.of(questions.split(" ")).map((question) -> tuple(question, "consequence")).toList());
 		int all = view.decision().requirements().size();
-		assertThat(view.decision().score()).isEqualTo("Meets %d of %d requirements, and gives up 1 of our defaults",
-				all - 1, all);
+		assertThat(view.decision().score()).isEqualTo("Meets %d of %d requirements", all - questions.split(" ").length, all);
 		assertThat(view.toString()).doesNotContain("Your limit is", "Your target is", "managed PostgreSQL",
 				"Use Debian", "no installer");
 		assertThat(view.tiles()).noneMatch(ReportView.Tile::missed);
@@ -88,8 +87,8 @@ class SmallestClusterTests {
 		assertThat(plan.synchronous().strict()).isTrue();
 		assertThat(plan.shape().nodes().databases()).isEqualTo(3);
 		assertThat(view(query, Map.of()).decision().requirements().toString()).contains("your limit is 5");
-		assertThat(view(query, Map.of("design", "simple")).decision().unmet().get(0).line()).contains("Outage, missed",
-				"To meet it");
+		Decision.Verdict missed = view(query, Map.of("design", "simple")).decision().unmet().get(0);
+assertThat(missed.line() + missed.remedy().inYaml()).contains("Outage, missed", "To meet it");
 		assertThat(view("hosts=two&etcd=existing&sites=three", Map.of()).decision().unmet().toString())
 			.contains("if your etcd keeps");
 	}

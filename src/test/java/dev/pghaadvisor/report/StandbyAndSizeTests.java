@@ -104,7 +104,7 @@ class StandbyAndSizeTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			rpo=zero&sites=two     | zero-loss-ends-at-the-site
+			rpo=zero&sites=two     | commits-wait-without-a-standby
 			sites=distant          | standby-site-can-lack-commits
 			hosts=two&backups=own  | standby-server-can-lack-commits
 			criticality=internal   | async-can-lose-commits

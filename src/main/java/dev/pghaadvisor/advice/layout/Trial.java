@@ -118,7 +118,7 @@ public final class Trial {
 	}
 
 	/**
-	 * Returns whether both clusters miss the outage limit, and this one is clearly faster
+	 * Returns whether both clusters miss the user's outage limit, and this one is clearly faster
 	 * or would meet a limit that the other doesn't.
 	 */
 	public boolean comesCloserThan(Trial other) {
@@ -138,7 +138,7 @@ public final class Trial {
 	}
 
 	private boolean isTooSlow() {
-		return !meets("rto") && !this.assessment.outage().unbounded();
+		return sketch().advice().answers().isAsked("rto") && !meets("rto") && !this.assessment.outage().unbounded();
 	}
 
 	private long limitsMissed() {

@@ -49,7 +49,7 @@ class LiveWizardIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/advisor");
 		answer(page, "team-none");
-		assertThat(page.locator("#result")).containsText("gives up 1 of our defaults");
+		assertThat(page.locator("#result")).containsText("Not met: Availability");
 		answer(page, "availability-99\\.9");
 		assertThat(page.locator("#result")).containsText("Missed: Availability");
 		assertThat(page.url()).endsWith("/advisor?availability=99.9&team=none&derive=all");

@@ -4,7 +4,7 @@
 sh prepare.sh${change.sameFolder() ? "" : " --from OLD_DIR"}
 @for(var host : change.visited())
 ${ssh.copy(host)}
-${ssh.install(host, "check", change.filesOf(host))}
+${ssh.install(host, change.corrects() ? "recheck" : "check", change.filesOf(host))}
 @endfor
 @for(var host : change.files().keySet())
 ${ssh.install(host, "apply", change.filesOf(host))}
@@ -15,6 +15,11 @@ ${ssh.install(members.get(0), "set", java.util.List.of(change.shared()))}
 @if(!change.restarts().isEmpty())
 <%-- Each member must first notice that it needs the restart. It reads the settings at least once per ttl. --%>
 sleep ${change.ttl()}
+@endif
+@if(change.corrects())
+@for(var host : members)
+${ssh.install(host, "wait", java.util.List.of())}
+@endfor
 @endif
 @for(var role : change.restarts())
 @for(var host : members)

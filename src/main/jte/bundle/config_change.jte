@@ -8,6 +8,12 @@ check_change() {
 		[ -f "$file" ] || fail "$file isn't installed on this host, so nothing was changed"
 		require - - - "$file"
 		check_file "$file"
+		@if(cluster.keepalived())
+		!{int prefix = cluster.plan().inventory().vip().prefix();}
+		# With the wrong prefix length, the host would use the VIP as its source address.
+		[ "$file" != /etc/keepalived/keepalived.conf ] || echo ", $addresses" | grep -qF ", $address/${prefix} " ||
+			complain "this host has $addresses, not $address/${prefix}: change its network first, or enter the correct prefix length for the VIP and regenerate the files"
+		@endif
 	done
 	refuse_if_any
 }
@@ -61,6 +67,8 @@ others_stream() {
 }
 
 restart() {
+	asked=$*
+	[ "$1" = leader ] || set -- replica
 	await patroni role
 	[ "$said" = "$1" ] || return 0
 	! needs_no_restart >/dev/null || return 0
@@ -69,5 +77,6 @@ restart() {
 	# patronictl exits with 0 even if the restart fails.
 	ctl restart --force --pending ${cluster.name()} "$host"
 	await patroni role
-	await patroni needs_no_restart
+	# Patroni doesn't start a replica with lower limits than its leader has.
+	[ "$asked" = "replica early" ] || await patroni needs_no_restart
 }

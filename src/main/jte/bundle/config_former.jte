@@ -9,4 +9,11 @@
 			[ ! -e "$installed/$file" ] || cp "$installed/$file" "former/$file"
 		done
 		cp "$installed/SHA256SUMS" "$installed/generated-from.yaml" former/
+		# The hosts can still have parts of the old folder's pending changes.
+		if [ "$installed" != "$old" ]; then
+			[ ! -d "$installed/attempts" ] || cp -R "$installed/attempts" former/
+			attempt=former/attempts/$(cksum <"$old/SHA256SUMS" | cut -d' ' -f1)
+			mkdir -p "$attempt"
+			cp "$old/SHA256SUMS" "$old/generated-from.yaml" "$attempt"
+		fi
 	fi

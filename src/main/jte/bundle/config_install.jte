@@ -10,10 +10,13 @@
 #
 # The advisor prints these commands for a change to a running cluster. You can repeat them too.
 #   sh install.sh check FILE...              checks the new and the installed files, and that this member leads or streams
+#   sh install.sh recheck FILE...            only checks the files, because a failed change can have stopped this member
 #   sh install.sh apply FILE...              checks the new files, replaces the old ones and reloads their services
 #   sh install.sh set JSON                   changes the settings that Patroni keeps in etcd
+#   sh install.sh wait                       waits until this member leads or streams
 #   sh install.sh restart replica            restarts PostgreSQL if this is a replica that needs it
-#   sh install.sh restart leader MEMBER...   does the same for the leader, once those members stream
+#   sh install.sh restart replica early      does the same, but accepts that lower limits need another restart
+#   sh install.sh restart leader MEMBER...   restarts the leader if it needs it, once those members stream
 #   sh install.sh list                       lists the members
 set -eu
 umask 022
@@ -77,6 +80,9 @@ check_packages() {
 @template.packages.update()
 check_packages() {
 ${Cluster.indented(cluster.ofFirstHost("packages/refresh"))}
+@if(cluster.platform().pgdg())
+${cluster.byHost("config_pgdg")}
+@endif
 }
 @endif
 
@@ -151,6 +157,7 @@ ${cluster.byHost("config_finish")}
 
 case $* in
 "" | finish | files | check | "check "* | "apply "* | "set {"* | "restart replica" | "restart leader "* | list) ;;
+recheck | "recheck "* | wait | "restart replica early") ;;
 *) fail "usage: sh install.sh [finish | files]. The top of the script lists the commands for a change" ;;
 esac
 [ "$(id -u)" -eq 0 ] || fail "run this as root"
@@ -198,10 +205,10 @@ files)
 	create_folders
 	each_file copy
 	;;
-check)
+check | recheck)
 	check_design "$@"
 	check_change "$@"
-	case $services in *patroni*) role >/dev/null || fail "nothing was changed. Read journalctl -u patroni, and fix this member first" ;; esac
+	case $verb:$services in check:*patroni*) role >/dev/null || fail "nothing was changed. Read journalctl -u patroni, and fix this member first. If these commands take back the change that stopped it, replace check with recheck in them" ;; esac
 	echo "$host passes its checks. After the change, delete the copy in $folder, which has secrets."
 	;;
 apply)
@@ -210,6 +217,7 @@ apply)
 	echo "$host has applied $*"
 	;;
 set) printf %s "$1" | ctl edit-config --quiet --force --apply - ;;
+wait) await patroni role ;;
 restart) restart "$@" ;;
 list) ctl list ;;
 esac

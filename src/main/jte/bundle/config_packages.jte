@@ -15,9 +15,9 @@ mkdir -p /etc/postgresql-common/createcluster.d
 echo 'create_main_cluster = false' >/etc/postgresql-common/createcluster.d/pg-ha.conf
 systemctl mask postgresql@.service
 @endif
-# Completes an interrupted run.
+# Completes an interrupted run, which might have held older packages.
 dpkg --configure -a || true
-apt_install --fix-broken ${String.join(" ", host.packages())}
+apt_install --fix-broken --allow-change-held-packages ${String.join(" ", host.packages())}
 # Automatic updates would restart all hosts at about the same time.
 apt-mark hold ${String.join(" ", held)}
 @if(!started.isEmpty() || host.packages().contains("pgbackrest"))

@@ -55,6 +55,10 @@ if [ -d "$claim" ] && [ ! -e "$claim/claim" ]; then
 		$2 == "dev" { vip = $1 " on " $3 }
 		END { if (vip) print ", VIP " vip ", router " router }' /etc/keepalived/keepalived.conf 2>/dev/null || true)"
 fi
+@if(host.view().keepalived())
+# The subnet can grow or shrink, because a reload gives the VIP its new prefix length.
+known=$(echo "$known" | sed 's,/[0-9]* on ,/${host.view().vipPrefix()} on ,')
+@endif
 @if(host.view().detectsInterface())
 # An upgrade or a new network card can rename the interface.
 known=$(echo "$known" | sed "s/ on [^ ]*, router/ on $interface, router/")

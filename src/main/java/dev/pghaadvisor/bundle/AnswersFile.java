@@ -17,7 +17,8 @@ public final class AnswersFile {
 	private AnswersFile() {
 	}
 
-	public static String yaml(ClusterPlan plan) {
+	/** Two plans with equal values are the same cluster. */
+	public static Map<String, Object> values(ClusterPlan plan) {
 		Map<String, Object> answers = new LinkedHashMap<>();
 		plan.advice().answers().all().forEach((answer) -> answers.put(answer.question().id(), answer.option().id()));
 		answers.putAll(plan.advice().answers().settled());
@@ -28,11 +29,15 @@ public final class AnswersFile {
 			map.put("files", BundleKind.CONFIGS.id());
 		}
 		map.put("rulesVersion", plan.advice().rulesVersion());
+		return map;
+	}
+
+	public static String yaml(ClusterPlan plan) {
 		DumperOptions options = new DumperOptions();
 		options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
 		options.setLineBreak(DumperOptions.LineBreak.UNIX);
 		options.setSplitLines(false);
-		return "# The input used to generate these files.\n" + new Yaml(options).dump(map);
+		return "# The input used to generate these files.\n" + new Yaml(options).dump(values(plan));
 	}
 
 }

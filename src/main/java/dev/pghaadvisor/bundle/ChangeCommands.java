@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 /**
  * The commands that change a cluster with the small zip's install.sh.
  *
+ * @param corrects whether a pending change might have stopped a member
  * @param files what to replace, by host
  * @param shared the patch for the settings in etcd as JSON, or empty
  * @param restarts the roles to restart, in order
@@ -15,8 +16,8 @@ import java.util.stream.Stream;
  * @param ttl the running cluster's ttl in seconds
  * @param added the new hosts
  */
-public record ChangeCommands(Ssh ssh, boolean sameFolder, Map<String, List<String>> files, String shared,
-		List<String> restarts, List<String> members, int ttl, List<String> added) {
+public record ChangeCommands(Ssh ssh, boolean sameFolder, boolean corrects, Map<String, List<String>> files,
+		String shared, List<String> restarts, List<String> members, int ttl, List<String> added) {
 
 	/** Returns one shell command, so that the first failure stops the rest. */
 	public String chain() {

@@ -33,6 +33,9 @@ final class BundleCommand implements Runnable {
 	private static final String PENDING = "This preview starts from the last confirmed files, because a change is still pending. "
 			+ "If you apply changes in your own way, confirm each one before your next edit: rm -rf %s%n";
 
+	private static final String START_ANEW = "If that cluster was never installed, add --not-installed. "
+			+ "For a new cluster, choose a folder without secrets/ and secrets.list.";
+
 	@Spec
 	private @Nullable CommandSpec spec;
 
@@ -47,12 +50,12 @@ final class BundleCommand implements Runnable {
 	private boolean dryRun;
 
 	@Option(names = "--not-installed",
-			description = "The folder has secrets/, but its cluster was never installed, so anything can change.")
+			description = "The folder has secrets/ or secrets.list, but its cluster was never installed, so anything can change.")
 	private boolean notInstalled;
 
 	@Option(names = { "-o", "--output" }, paramLabel = "ZIP|FOLDER",
 			description = { "A name that ends in .zip, or a folder. The default is CLUSTER-DESIGN.zip.",
-					"In a folder, secrets/ and files that you edited are never overwritten." })
+					"In a folder, secrets/, secrets.list and files that you edited are never overwritten." })
 	private @Nullable Path output;
 
 	@Option(names = "--files", paramLabel = "full|configs|demo",
@@ -89,18 +92,18 @@ final class BundleCommand implements Runnable {
 			change = mentionPending(folder, change, command);
 		}
 		if (change != null && !change.refusals().isEmpty()) {
-			throw Refusal.notWritten(change.text().strip()
-					+ "\n\nNothing was written, because %s has the secrets of the cluster %s. If that was never installed, add --not-installed."
-						.formatted(Objects.requireNonNull(place).toAbsolutePath().normalize(),
-								Objects.requireNonNull(folder).plan().inventory().cluster()));
+			throw Refusal
+				.notWritten(change.text().strip() + "\n\nNothing was written, because %s belongs to the cluster %s. %s"
+					.formatted(Objects.requireNonNull(place).toAbsolutePath().normalize(),
+							Objects.requireNonNull(folder).plan().inventory().cluster(), START_ANEW));
 		}
 		Bundle bundle = new ReportWriter(advisor).download(advised.recommendation(), advised.files());
 		Path target = (place != null) ? place : Path.of(bundle.name() + ".zip");
 		Path own = target.resolve(AnswersYaml.NAME);
 		boolean inPlace = advised.files() != BundleKind.DEMO && Files.isRegularFile(own) && Files.exists(input.file())
 				&& Files.isSameFile(own, input.file());
-		BundleOutput written = new BundleOutput(inPlace ? OwnAnswers.keptIn(bundle, own, plan, folder != null) : bundle,
-				target, inPlace);
+		BundleOutput written = new BundleOutput(
+				inPlace ? OwnAnswers.keptIn(bundle, own, advisor, plan, folder != null) : bundle, target, inPlace);
 		if (this.dryRun) {
 			// An upgrade needs its preview, although the check refuses this folder.
 			preview(advised, change, command);
@@ -139,9 +142,8 @@ final class BundleCommand implements Runnable {
 		}
 		if (this.files != null && this.files != there && folder != null
 				&& !folder.plan().shape().platform().enterpriseLinux()) {
-			throw Refusal.notWritten(
-					"Nothing was written, because %s has the secrets of a cluster with --files %s. Choose another folder. If that cluster was never installed, add --not-installed."
-						.formatted(folder.folder().toAbsolutePath().normalize(), there.id()));
+			throw Refusal.notWritten("Nothing was written, because %s belongs to a cluster with --files %s. %s"
+				.formatted(folder.folder().toAbsolutePath().normalize(), there.id(), START_ANEW));
 		}
 		return Objects.requireNonNullElse(this.files, there);
 	}

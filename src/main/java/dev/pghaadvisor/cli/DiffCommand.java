@@ -51,8 +51,7 @@ final class DiffCommand implements Callable<Integer> {
 		try {
 			ClusterPlan running = Input.plan(before.withFiles(advisor, before.files()));
 			change = Changes.between(advisor, Installed.of(running),
-					Input.plan(new Input(this.wanted).advise(advisor, running).withFiles(advisor, before.files())),
-					false);
+					Input.plan(new Input(this.wanted).advise(advisor, running).withFiles(advisor, before.files())));
 		}
 		catch (SmallZip.RefusedException ex) {
 			throw Refusal.notWritten(String.valueOf(ex.getMessage()));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.bundle.AnswersFile;
+import dev.pghaadvisor.bundle.Sha256;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.OtherSite;
@@ -25,7 +27,7 @@ import dev.pghaadvisor.request.AnswersYaml;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A folder with secrets, and what its cluster runs. While a change is pending, former/
+ * A prepared folder, and what its cluster runs. While a change is pending, former/
  * describes the installed files. The change's commands confirm it by deleting former/.
  *
  * @param site where the cluster's files are: the folder itself, or interim/ until a kept
@@ -41,18 +43,29 @@ record RunningFolder(Path folder, Path site, Path answers, ClusterPlan plan, Ins
 
 	private static final String PATRONI = "patroni.yml";
 
+	/** prepare.sh lists its secrets here. A Git clone has this file, but no secrets/. */
+	private static final String SECRETS_LIST = "secrets.list";
+
+	/** Has a folder for each pending change of a script zip that another one replaced. */
+	private static final String ATTEMPTS = "attempts";
+
 	/** Returns null if the folder holds no prepared bundle. */
 	static @Nullable RunningFolder read(Path folder, Advisor advisor) throws IOException {
 		Optional<BundleKind> kind = kindOf(folder);
 		boolean beforeJoin = awaitsKeptServer(folder);
 		Path site = beforeJoin ? folder.resolve(KeptServer.FOLDER) : folder;
-		if (kind.isEmpty() || !Files.exists(site.resolve("secrets"))) {
+		if (kind.isEmpty() || !isPrepared(site)) {
 			return null;
 		}
 		Path answers = hasRecord(site) ? site.resolve(FORMER).resolve(AnswersFile.PRISTINE) : inputOf(folder);
 		ClusterPlan plan = Input.plan(new Input(answers).advise(advisor).withFiles(advisor, kind.get()));
 		ClusterPlan running = beforeJoin ? KeptServer.of(plan).map(KeptServer::interim).orElse(plan) : plan;
-		return new RunningFolder(folder, site, answers, plan, installedIn(site, running));
+		return new RunningFolder(folder, site, answers, plan,
+				filesIn(hasRecord(site) ? site.resolve(FORMER) : site, running));
+	}
+
+	private static boolean isPrepared(Path site) {
+		return Files.exists(site.resolve("secrets")) || Files.exists(site.resolve(SECRETS_LIST));
 	}
 
 	/** Returns empty if the folder holds no bundle. */
@@ -75,12 +88,13 @@ record RunningFolder(Path folder, Path site, Path answers, ClusterPlan plan, Ins
 	 */
 	private static boolean awaitsKeptServer(Path folder) throws IOException {
 		Path interim = folder.resolve(KeptServer.FOLDER);
-		if (!Files.exists(interim.resolve("secrets")) || !Files.exists(interim.resolve(Checksums.NAME))) {
+		if (!isPrepared(interim) || !Files.exists(interim.resolve(Checksums.NAME))) {
 			return false;
 		}
 		Path layout = folder.resolve(FORMER).resolve(TOPOLOGY);
 		boolean joining = Files.exists(layout) && Files.readString(layout).contains("\"kept_host\" :");
-		return joining || !Files.exists(folder.resolve("secrets/replication"));
+		return joining
+				|| !Files.exists(folder.resolve("secrets/replication")) && !Files.exists(folder.resolve(SECRETS_LIST));
 	}
 
 	/** The input is written last, so it marks a complete record. */
@@ -107,8 +121,7 @@ record RunningFolder(Path folder, Path site, Path answers, ClusterPlan plan, Ins
 	}
 
 	/** Only reads files that match their checksum, so never a secret. */
-	private static Installed installedIn(Path site, ClusterPlan plan) throws IOException {
-		Path source = hasRecord(site) ? site.resolve(FORMER) : site;
+	private static Installed filesIn(Path source, ClusterPlan plan) throws IOException {
 		Checksums sums = Checksums.in(source);
 		Map<String, String> files = new HashMap<>();
 		for (String path : sums.byPath().keySet()) {
@@ -122,9 +135,41 @@ record RunningFolder(Path folder, Path site, Path answers, ClusterPlan plan, Ins
 		return Installed.recorded(plan, sums.text(), files);
 	}
 
-	ClusterChange changeTo(ClusterPlan wanted, Advisor advisor) {
-		return this.site.equals(this.folder) ? Changes.between(advisor, this.installed, wanted, true)
+	ClusterChange changeTo(ClusterPlan wanted, Advisor advisor) throws IOException {
+		return this.site.equals(this.folder) ? Changes.inFolder(advisor, this.installed, attempts(advisor), wanted)
 				: Changes.beforeJoin(advisor, this.plan, this.installed, wanted);
+	}
+
+	/**
+	 * Playbooks need no list of attempts, because they compare everything on the hosts.
+	 */
+	private boolean hasAttempts() {
+		return hasRecord(this.site) && !this.plan.shape().platform().installed();
+	}
+
+	/**
+	 * The files of each change since the last confirmed one. A host can have any of them.
+	 */
+	private List<Installed> attempts(Advisor advisor) throws IOException {
+		if (!hasAttempts()) {
+			return List.of();
+		}
+		List<Path> sources = new ArrayList<>(List.of(this.folder));
+		Path earlier = this.folder.resolve(FORMER).resolve(ATTEMPTS);
+		if (Files.isDirectory(earlier)) {
+			try (Stream<Path> folders = Files.list(earlier)) {
+				folders.sorted().forEach(sources::add);
+			}
+		}
+		List<Installed> attempts = new ArrayList<>();
+		for (Path source : sources) {
+			Path input = source.resolve(AnswersFile.PRISTINE);
+			if (Files.exists(input)) {
+				attempts.add(filesIn(source,
+						Input.plan(new Input(input).advise(advisor).withFiles(advisor, BundleKind.CONFIGS))));
+			}
+		}
+		return attempts;
 	}
 
 	/** The paths of the records that no command has confirmed, or an empty string. */
@@ -146,7 +191,7 @@ record RunningFolder(Path folder, Path site, Path answers, ClusterPlan plan, Ins
 		int version = wanted.shape().platform().postgresql();
 		if (version != running && this.plan.shape().platform().installed()) {
 			throw Refusal.notWritten(
-					"%1$s has the secrets of the cluster %2$s with PostgreSQL %3$s, but these files are for %2$s with PostgreSQL %4$s. Choose another folder. For an upgrade, see UPGRADE.md."
+					"%1$s belongs to the cluster %2$s with PostgreSQL %3$s, but these files are for %2$s with PostgreSQL %4$s. Choose another folder. For an upgrade, see UPGRADE.md."
 						.formatted(this.folder.toAbsolutePath().normalize(), this.plan.inventory().cluster(), running,
 								version));
 		}
@@ -165,6 +210,9 @@ record RunningFolder(Path folder, Path site, Path answers, ClusterPlan plan, Ins
 				}
 			}
 		}
+		if (hasAttempts()) {
+			rememberAttempt();
+		}
 		if (hasRecord(this.site)) {
 			return;
 		}
@@ -181,6 +229,18 @@ record RunningFolder(Path folder, Path site, Path answers, ClusterPlan plan, Ins
 		}
 		keep(Checksums.NAME, this.installed.checksums());
 		keep(AnswersFile.PRISTINE, Files.readString(this.answers));
+	}
+
+	private void rememberAttempt() throws IOException {
+		Path input = this.folder.resolve(AnswersFile.PRISTINE);
+		Checksums sums = Checksums.in(this.folder);
+		// An interrupted run can have replaced the input, but only after it recorded it.
+		if (sums.matches(AnswersFile.PRISTINE, input)) {
+			String attempt = ATTEMPTS + "/" + Sha256.hex(sums.text().getBytes(StandardCharsets.UTF_8)).substring(0, 12)
+					+ "/";
+			keep(attempt + Checksums.NAME, sums.text());
+			keep(attempt + AnswersFile.PRISTINE, Files.readString(input));
+		}
 	}
 
 	private void keep(String name, String text) throws IOException {

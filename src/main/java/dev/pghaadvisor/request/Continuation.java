@@ -63,6 +63,7 @@ public final class Continuation {
 				&& String.valueOf(inventory.get("size")).startsWith(Design.FULL.id())) {
 			removeHaproxy(inventory);
 		}
+		RunningRoles.addTo(inventory, running);
 		inventory.putAll(Built.of(running.shape()).toMap());
 		if (Built.isIn(request.inventory()) && !request.inventory().containsKey("entry")
 				&& running.shape().entry() == ClientAccess.KEEPALIVED) {

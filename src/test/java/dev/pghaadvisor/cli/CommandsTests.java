@@ -169,7 +169,7 @@ class CommandsTests {
 
 		Files.writeString(this.file, ANSWERS.replace("shop", "wiki"));
 		assertThat(bundle()).isOne();
-		assertThat(this.err).contains("secrets of the cluster shop");
+		assertThat(this.err).contains("belongs to the cluster shop");
 
 		Files.writeString(this.file, ANSWERS.replace("internal", "internal\n  packages: pgdg\n  postgresql: 18"));
 		assertThat(bundle()).isOne();

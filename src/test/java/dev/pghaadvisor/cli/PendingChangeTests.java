@@ -83,11 +83,76 @@ class PendingChangeTests {
 				assertThat(folder.bundle(0)).as(played).startsWith("An earlier change to main is still pending");
 				assertThat(folder.read("generated-from.yaml")).isEqualTo(untouched.read("generated-from.yaml"));
 			}
+			else if (pending && expected.contains("install.sh apply")) {
+				// The next tests check the commands that also reset the pending change.
+				String commands = "(?s)What clients notice:.*rm -rf former";
+				assertThat(folder.bundle(0).replaceFirst(commands, "")).as(played)
+					.isEqualTo(expected.replaceFirst(commands, ""));
+			}
 			else {
 				assertThat(folder.bundle(0)).as(played).isEqualTo(expected);
 			}
 			pending |= !same;
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { SCRIPT, RHEL })
+	void theCommandsResetEverythingThatPendingChangesTouched(String kind) throws IOException {
+		Folder folder = installed(kind);
+		String confirmed = folder.read(ANSWERS);
+		folder.edit("work_mem: 5MB", "max_locks_per_transaction: 1000000");
+		folder.edit("applicationCidrs:", "$0\n  - 10.9.0.0/24");
+		String failed = folder.bundle(0);
+		assertThat(failed).contains("install.sh check").isEqualTo(folder.bundle(0));
+		List<String> applied = failed.lines().filter((line) -> line.contains("install.sh apply")).toList();
+		for (String answers : List.of(confirmed.replace("5MB", "9MB"), confirmed)) {
+			folder.write(ANSWERS, answers);
+			assertThat(folder.bundle(0)).contains(applied)
+				.containsPattern("install.sh set .*max_locks_per_transaction\\W+(null|64)")
+				.containsSubsequence("install.sh recheck", "install.sh apply", "install.sh set", "install.sh wait",
+						"restart replica early", "restart leader", "restart replica", "rm -rf former")
+				.doesNotContain("install.sh check", "1000000")
+				.isEqualTo(folder.bundle(0));
+		}
+		folder.delete("former");
+		assertThat(folder.bundle(0)).startsWith("Nothing changes");
+	}
+
+	@Test
+	void aRevertSendsNoCommandToAHostThatWasOnlyAttempted() throws IOException {
+		Folder folder = installed(SCRIPT);
+		String confirmed = folder.read(ANSWERS);
+		folder.edit("  - name: pg3", "  - {name: pg4, address: 192.0.2.14, roles: [postgresql]}\n$0");
+		assertThat(folder.bundle(0)).contains("install.sh finish");
+		folder.write(ANSWERS, confirmed);
+		assertThat(folder.bundle(0)).contains("turn it off", "install.sh apply").doesNotContain("192.0.2.14");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { ANSIBLE, SCRIPT, KEPT })
+	void aCloneWithoutSecretsIsTheSameRunningCluster(String kind) throws IOException {
+		Folder original = installed(kind);
+		Folder clone = Folder.generated(this.home.resolve("clone"), kind);
+		String site = kind.equals(KEPT) ? "interim/" : "";
+		clone.write(site + "secrets.list", "# Names\nreplication\n");
+		assertThat(assertRefused(clone, "cluster: main", "cluster: other")).contains("secrets.list");
+		original.edit("5MB", "9MB");
+		clone.edit("5MB", "9MB");
+		assertThat(clone.bundle(0)).isEqualTo(original.bundle(0)).isEqualTo(clone.bundle(0));
+		assertThat(clone.path().resolve(site + "former/secrets.list")).doesNotExist();
+		clone.bundle(0, "--not-installed");
+		assertThat(clone.read(site + "secrets.list")).isEqualTo("# Names\nreplication\n");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { ANSIBLE, SCRIPT })
+	void aWiderSubnetReloadsKeepalived(String kind) throws IOException {
+		Folder folder = installed(kind);
+		folder.edit("192.0.2.100/24", "192.0.2.100/23");
+		assertThat(folder.bundle(0))
+			.containsAnyOf("keepalived reloads on pg1, pg2", "apply /etc/keepalived/keepalived.conf")
+			.doesNotContain("can't be changed");
 	}
 
 	@ParameterizedTest
@@ -147,6 +212,8 @@ class PendingChangeTests {
 		Folder next = Folder.generated(this.home.resolve("next"), SCRIPT.replace("200", "300"));
 		Command.of("sh", old.path() + "/prepare.sh").run().orThrow();
 		Command.of("sh", next.path() + "/prepare.sh", "--from", old.path().toString()).run().orThrow();
+		old.write(ANSWERS, next.read(ANSWERS));
+		old.bundle(0);
 		next.edit("5MB", "9MB");
 		old.write(ANSWERS, next.read(ANSWERS));
 		assertThat(next.bundle(0)).contains("200 -> 300").isEqualTo(old.bundle(0));

@@ -1,5 +1,6 @@
 package dev.pghaadvisor.report.change;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.network.Vip;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.ChangeEffect;
@@ -34,11 +36,18 @@ public final class Changes {
 	private Changes() {
 	}
 
+	/** A change whose files go into a new folder. */
+	public static ClusterChange between(Advisor advisor, Installed running, ClusterPlan wanted) {
+		return compare(advisor, new SiteChange(running.plan(), wanted), running, List.of(), wanted, false);
+	}
+
 	/**
-	 * @param sameFolder whether the new files replace the old ones in their folder
+	 * A change whose files replace the old ones in their folder.
+	 * @param attempts the files of the script zip's pending changes
 	 */
-	public static ClusterChange between(Advisor advisor, Installed running, ClusterPlan wanted, boolean sameFolder) {
-		return compare(advisor, new SiteChange(running.plan(), wanted), running, wanted, sameFolder);
+	public static ClusterChange inFolder(Advisor advisor, Installed running, List<Installed> attempts,
+			ClusterPlan wanted) {
+		return compare(advisor, new SiteChange(running.plan(), wanted), running, attempts, wanted, true);
 	}
 
 	/**
@@ -52,7 +61,7 @@ public final class Changes {
 		if (!refusals.isEmpty()) {
 			return withoutWork(advisor, asked, refusals);
 		}
-		return compare(advisor, asked, interim, KeptServer.of(wanted).orElseThrow().interim(), true);
+		return compare(advisor, asked, interim, List.of(), KeptServer.of(wanted).orElseThrow().interim(), true);
 	}
 
 	/**
@@ -61,19 +70,21 @@ public final class Changes {
 	 * @param records the folders to delete
 	 */
 	public static ClusterChange unconfirmed(ClusterChange nothing, ClusterPlan plan, String records) {
-		String way = plan.shape().platform().installed() ? "by-hand.unconfirmed-playbooks"
-				: "by-hand.unconfirmed-script";
+		List<Message> steps = new ArrayList<>(List.of(Message.of("by-hand.unconfirmed", records)));
+		if (plan.shape().platform().installed()) {
+			steps.add(Message.of("by-hand.unconfirmed-playbooks"));
+		}
 		return new ClusterChange(headline("unconfirmed", plan.inventory().cluster().value(), ""), nothing.inputs(),
-				List.of(), "none", 0, List.of(), List.of(), nothing.verdicts(), List.of(), List.of(),
-				List.of(Message.of("by-hand.unconfirmed", records), Message.of(way)), List.of(), "");
+				List.of(), "none", 0, List.of(), List.of(), nothing.verdicts(), List.of(), List.of(), steps, List.of(),
+				"");
 	}
 
 	/**
 	 * @param asked the clusters that the old and the new answers describe
 	 * @param next the cluster that the hosts will run after this change
 	 */
-	private static ClusterChange compare(Advisor advisor, SiteChange asked, Installed running, ClusterPlan next,
-			boolean sameFolder) {
+	private static ClusterChange compare(Advisor advisor, SiteChange asked, Installed running, List<Installed> attempts,
+			ClusterPlan next, boolean sameFolder) {
 		Bundle bundle = Components.bundle(next, Map.of());
 		Installed files = Installed.of(next, bundle);
 		SiteChange change = new SiteChange(running.plan(), next);
@@ -84,18 +95,21 @@ public final class Changes {
 		}
 		Set<String> changed = files.changedSince(running);
 		Procedure procedure = new Procedure(change, settings, sameFolder);
-		ManualChange manual = next.shape().platform().installed() ? null : new ManualChange(procedure, running, files);
-		if (changed.stream().noneMatch((path) -> path.matches("(second/)?(hosts/.*|topology.json)"))
-				&& (manual == null || !manual.goesBeyondFiles())) {
+		ManualChange manual = next.shape().platform().installed() ? null
+				: new ManualChange(procedure, running, attempts, files);
+		boolean asConfirmed = changed.stream().noneMatch((path) -> path.matches("(second/)?(hosts/.*|topology.json)"))
+				&& (manual == null || !manual.goesBeyondFiles());
+		if (asConfirmed && (manual == null || !manual.corrects())) {
 			return withoutWork(advisor, asked, List.of());
 		}
 		List<ClusterChange.ChangedValue> inputs = inputs(advisor, asked);
-		Message headline = headline(procedure, inputs, running.plan().inventory().cluster().value());
+		String name = running.plan().inventory().cluster().value();
+		Message headline = asConfirmed ? headline("unconfirmed", name, "") : headline(procedure, inputs, name);
 		Impact impact = new Impact(procedure, bundle, changed);
 		if (manual != null) {
 			return new ClusterChange(headline, inputs, settings.values(), manual.postgresql(), 0, List.of(),
 					manual.clients(impact.clients()), verdicts(advisor, asked), warnings(advisor, asked), List.of(),
-					manual.byHand(), manual.commands(), manual.diff());
+					manual.byHand(asConfirmed), manual.commands(), manual.diff());
 		}
 		return new ClusterChange(headline, inputs, settings.values(), impact.postgresql(), impact.switchovers(),
 				impact.actions(), impact.clients(), verdicts(advisor, asked), warnings(advisor, asked), List.of(),
@@ -115,7 +129,7 @@ public final class Changes {
 					Differences.between("", inventory(change.then()), inventory(change.now())).stream())
 			// The router ID follows the VIP, unless it is entered.
 			.filter((one) -> !(one.what().equals("virtualRouterId")
-					&& change.differs((plan) -> plan.inventory().find(InventoryFields.VIP))))
+					&& change.differs((plan) -> plan.inventory().find(InventoryFields.VIP).map(Vip::address))))
 			.map((one) -> new ClusterChange.ChangedValue(one.what(), one.then(), one.now(), effect(one, change),
 					FieldLabels.words(one, advisor.questionnaire()), sentence(one, change).orElse(null)))
 			.toList();
@@ -139,6 +153,11 @@ public final class Changes {
 		String[] path = one.what().split(" ");
 		String field = path[(path.length > 2) ? 2 : 0];
 		Questionnaire questionnaire = change.now().advice().answers().questionnaire();
+		boolean onlyPrefix = field.matches("vip|standbyVip")
+				&& one.then().split("/")[0].equals(one.now().split("/")[0]);
+		if (onlyPrefix) {
+			return Message.of("effect." + ChangeEffect.RELOAD.id());
+		}
 		boolean fixed = FieldEffect.of(questionnaire, field).filter(ChangeEffect.FIXED::equals).isPresent();
 		if (!fixed && !change.now().shape().platform().installed()) {
 			return Message.of("effect.manual");

@@ -106,7 +106,7 @@ public record Installed(ClusterPlan plan, String checksums, Map<String, String> 
 		return settings;
 	}
 
-	private static Map<?, ?> part(@Nullable Object parent, String key) {
+	static Map<?, ?> part(@Nullable Object parent, Object key) {
 		return (parent instanceof Map<?, ?> map && map.get(key) instanceof Map<?, ?> part) ? part : Map.of();
 	}
 

@@ -46,20 +46,45 @@ final class ManualChange {
 	private final Installed wanted;
 
 	/** The changed files of the hosts that stay, by their path in the zip. */
-	private final Map<String, Host> files = new TreeMap<>();
+	private final List<String> files;
 
-	ManualChange(Procedure procedure, Installed running, Installed wanted) {
+	/** The way to the wanted files from each pending change that had commands. */
+	private final List<ManualChange> corrections;
+
+	ManualChange(Procedure procedure, Installed running, List<Installed> attempts, Installed wanted) {
 		this.procedure = procedure;
 		this.change = procedure.change();
 		this.running = running;
 		this.wanted = wanted;
-		for (String path : wanted.changedSince(running)) {
-			running.plan()
+		this.files = wanted.changedSince(running)
+			.stream()
+			.filter((path) -> running.plan()
 				.allHosts()
 				.stream()
-				.filter((host) -> path.startsWith("hosts/" + host.name() + "/"))
-				.forEach((host) -> this.files.put(path, host));
-		}
+				.anyMatch((host) -> path.startsWith("hosts/" + host.name() + "/")))
+			.sorted()
+			.toList();
+		this.corrections = attempts.stream()
+			.filter((attempt) -> between(running, attempt).danger().isEmpty())
+			.map((attempt) -> between(attempt, wanted))
+			.filter((correction) -> !correction.files.isEmpty() || correction.goesBeyondFiles())
+			.toList();
+	}
+
+	private static ManualChange between(Installed then, Installed now) {
+		Procedure procedure = new Procedure(new SiteChange(then.plan(), now.plan()), SettingChanges.between(then, now),
+				true);
+		return new ManualChange(procedure, then, List.of(), now);
+	}
+
+	/** Returns whether a host can have other files from a pending change. */
+	boolean corrects() {
+		return !this.corrections.isEmpty();
+	}
+
+	/** The change from each state that a host can be in. */
+	private Stream<ManualChange> fromEveryState() {
+		return Stream.concat(Stream.of(this), this.corrections.stream());
 	}
 
 	/** The first reason why replacing files isn't enough. */
@@ -78,8 +103,7 @@ final class ManualChange {
 					.of(InventoryFields.S3_BUCKET, InventoryFields.S3_ENDPOINT, InventoryFields.EXTENSION_PACKAGES,
 							InventoryFields.PRELOAD_LIBRARIES, InventoryFields.LOGICAL_SLOTS)
 					.anyMatch(this::differs));
-		dangers.put("files", this.files.keySet()
-			.stream()
+		dangers.put("files", this.files.stream()
 			.anyMatch((path) -> !RELOADED.matcher(FileChange.onHost(path)).matches() || !this.running.has(path)));
 		return dangers.entrySet()
 			.stream()
@@ -110,17 +134,24 @@ final class ManualChange {
 		return danger().isPresent() || !withOtherRules().isEmpty();
 	}
 
-	List<Message> byHand() {
+	/**
+	 * @param reverts whether the wanted files are the confirmed ones
+	 */
+	List<Message> byHand(boolean reverts) {
 		Optional<Message> danger = danger();
 		if (danger.isPresent()) {
 			return this.procedure.sameFolder() ? List.of(danger.get(), Message.of("by-hand.confirm"))
 					: List.of(danger.get());
 		}
 		Map<String, Boolean> steps = new LinkedHashMap<>();
+		steps.put("corrects", corrects());
+		steps.put("reverts", reverts);
+		steps.put("attempted-host", this.corrections.stream()
+			.anyMatch((one) -> !new SiteChange(this.change.then(), one.change.then()).added().isEmpty()));
 		steps.put("chain", true);
 		steps.put("old-dir", !this.procedure.sameFolder());
 		steps.put("pending", this.procedure.sameFolder());
-		steps.put("old-rules", !withOtherRules().isEmpty());
+		steps.put("old-rules", fromEveryState().anyMatch((one) -> !one.withOtherRules().isEmpty()));
 		steps.put("new-host", !this.change.added().isEmpty());
 		steps.put("roles", differs(InventoryFields.DATABASE_ROLES));
 		return steps.entrySet()
@@ -134,17 +165,30 @@ final class ManualChange {
 		if (danger().isPresent()) {
 			return List.of();
 		}
-		Map<String, List<String>> replaced = new TreeMap<>();
-		this.files.forEach((path, host) -> replaced.computeIfAbsent(host.name().value(), (name) -> new ArrayList<>())
-			.add(FileChange.onHost(path)));
-		names(withOtherRules())
-			.forEach((host) -> replaced.computeIfAbsent(host, (name) -> new ArrayList<>()).add("firewalld"));
-		Map<Object, @Nullable Object> patch = patch(this.running.shared(), this.wanted.shared());
-		return List.of(new ChangeCommands(new Ssh(this.change.now()), this.procedure.sameFolder(), replaced,
-				patch.isEmpty() ? "" : JsonMapper.shared().writeValueAsString(patch), restartOrder(),
-				names(this.change.keeping(Role.POSTGRESQL)), this.change.then().patroni().ttl(),
-				names(this.change.added()))
+		Map<Object, @Nullable Object> patch = patch(
+				fromEveryState().<Map<?, ?>>map((one) -> one.running.shared()).toList(), this.wanted.shared());
+		int ttl = fromEveryState().mapToInt((one) -> one.change.then().patroni().ttl()).max().orElseThrow();
+		return List.of(new ChangeCommands(new Ssh(this.change.now()), this.procedure.sameFolder(), corrects(),
+				replaced(), patch.isEmpty() ? "" : JsonMapper.shared().writeValueAsString(patch), restartOrder(),
+				names(this.change.keeping(Role.POSTGRESQL)), ttl, names(this.change.added()))
 			.chain());
+	}
+
+	/** The arguments of install.sh apply, for each running host that needs it. */
+	private Map<String, List<String>> replaced() {
+		Map<String, List<String>> replaced = new TreeMap<>();
+		for (String host : names(this.change.then().allHosts())) {
+			replaced.put(host, fromEveryState().flatMap((one) -> one.replacedOn(host)).distinct().sorted().toList());
+		}
+		replaced.values().removeIf(List::isEmpty);
+		return replaced;
+	}
+
+	private Stream<String> replacedOn(String host) {
+		Stream<String> paths = this.files.stream()
+			.filter((path) -> path.startsWith("hosts/" + host + "/"))
+			.map(FileChange::onHost);
+		return names(withOtherRules()).contains(host) ? Stream.concat(paths, Stream.of("firewalld")) : paths;
 	}
 
 	private static List<String> names(List<Host> hosts) {
@@ -153,24 +197,30 @@ final class ManualChange {
 
 	/** A replica can't have lower limits than its leader. */
 	private List<String> restartOrder() {
-		if (this.procedure.settings().restarting().isEmpty()) {
+		if (fromEveryState().allMatch((one) -> one.procedure.settings().restarting().isEmpty())) {
 			return List.of();
 		}
 		if (this.change.now().shape().single()) {
 			return List.of("leader");
+		}
+		if (this.corrections.stream().anyMatch((one) -> !one.procedure.settings().restarting().isEmpty())) {
+			// The leader's limits are unknown, and this order suits higher and lower
+			// ones.
+			return List.of("replica early", "leader", "replica");
 		}
 		return this.procedure.settings().lowered().isEmpty() ? List.of("replica", "leader")
 				: List.of("leader", "replica");
 	}
 
 	/** The differences in Patroni's format, where null removes a setting. */
-	private static Map<Object, @Nullable Object> patch(Map<?, ?> then, Map<?, ?> now) {
+	private static Map<Object, @Nullable Object> patch(List<Map<?, ?>> states, Map<?, ?> now) {
 		Map<Object, @Nullable Object> patch = new LinkedHashMap<>();
-		Stream.<Object>concat(then.keySet().stream(), now.keySet().stream())
-			.filter((key) -> !Objects.equals(then.get(key), now.get(key)))
+		Stream.<Object>concat(states.stream().flatMap((then) -> then.keySet().stream()), now.keySet().stream())
+			.filter((key) -> states.stream().anyMatch((then) -> !Objects.equals(then.get(key), now.get(key))))
 			.forEach((key) -> patch.put(key,
-					(then.get(key) instanceof Map<?, ?> old && now.get(key) instanceof Map<?, ?> part)
-							? patch(old, part) : now.get(key)));
+					(now.get(key) instanceof Map<?, ?> part)
+							? patch(states.stream().<Map<?, ?>>map((then) -> Installed.part(then, key)).toList(), part)
+							: now.get(key)));
 		return patch;
 	}
 
@@ -179,7 +229,7 @@ final class ManualChange {
 	}
 
 	private boolean replaces(String folder) {
-		return this.files.keySet().stream().anyMatch((path) -> path.contains(folder));
+		return fromEveryState().flatMap((one) -> one.files.stream()).anyMatch((path) -> path.contains(folder));
 	}
 
 	/**
@@ -188,6 +238,10 @@ final class ManualChange {
 	List<Message> clients(List<Message> withPlaybooks) {
 		List<Message> clients = new ArrayList<>(withPlaybooks);
 		clients.replaceAll((one) -> one.key().startsWith("clients.switchover") ? Message.of("clients.restart") : one);
+		if (!restartOrder().isEmpty() && this.procedure.settings().restarting().isEmpty()) {
+			clients.remove(Message.of("clients.nothing"));
+			clients.add(Message.of("clients.restart-again"));
+		}
 		if (replaces("/etc/haproxy/")) {
 			clients.remove(Message.of("clients.nothing"));
 			clients.add(Message.of("clients.haproxy"));
@@ -196,7 +250,7 @@ final class ManualChange {
 	}
 
 	String diff() {
-		return this.files.keySet().stream().flatMap((path) -> {
+		return this.files.stream().flatMap((path) -> {
 			List<String> old = this.running.lines(path);
 			return UnifiedDiffUtils
 				.generateUnifiedDiff("old/" + path, "new/" + path, old, DiffUtils.diff(old, this.wanted.lines(path)),

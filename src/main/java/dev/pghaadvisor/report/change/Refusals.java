@@ -81,8 +81,8 @@ final class Refusals {
 		fixed(site, "entry", (plan) -> plan.shape().entry());
 		add(!site.renamed().isEmpty(), "rename", SiteChange.names(site.renamed()));
 		if (site.then().shape().entry() == ClientAccess.KEEPALIVED && site.renamed().isEmpty()) {
-			fixed(site, second ? "standbyVip" : "vip", (plan) -> plan.inventory().vip());
-			add(!site.differs((plan) -> plan.inventory().vip())
+			fixed(site, second ? "standbyVip" : "vip", (plan) -> plan.inventory().vip().address());
+			add(!site.differs((plan) -> plan.inventory().vip().address())
 					&& site.differs((plan) -> plan.inventory().virtualRouterId()), "fixed",
 					Message.of("fixed.virtualRouterId"));
 			fixed(site, "interface",

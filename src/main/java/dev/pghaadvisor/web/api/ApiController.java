@@ -154,7 +154,7 @@ class ApiController {
 		BundleKind files = sides.get(0).files();
 		ClusterPlan running = plan(sides.get(0), files);
 		return Changes.between(this.advisor, Installed.of(running),
-				plan(Continuation.of(sides.get(1), this.advisor, running), files), false);
+				plan(Continuation.of(sides.get(1), this.advisor, running), files));
 	}
 
 	private ClusterPlan plan(ClusterRequest request, BundleKind files) {

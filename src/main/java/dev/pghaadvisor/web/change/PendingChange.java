@@ -80,7 +80,7 @@ record PendingChange(ClusterPlan running, Recommendation wanted) {
 	}
 
 	ClusterChange change(Advisor advisor) {
-		return Changes.between(advisor, Installed.of(this.running), plan(), false);
+		return Changes.between(advisor, Installed.of(this.running), plan());
 	}
 
 	/**

@@ -136,7 +136,7 @@ class ClusterChangeTests {
 		Recommendation wanted = Advised
 			.of(ADVISOR, Continuation.of(new ClusterRequest(answers, inventory, null), ADVISOR, running.plan()))
 			.recommendation();
-		return wanted.hasBundle() ? Changes.between(ADVISOR, running, wanted.plan(), true) : null;
+		return wanted.hasBundle() ? Changes.inFolder(ADVISOR, running, List.of(), wanted.plan()) : null;
 	}
 
 }

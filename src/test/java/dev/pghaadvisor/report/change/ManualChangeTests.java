@@ -66,7 +66,7 @@ class ManualChangeTests {
 	private Output run(String user, String failing) throws IOException {
 		List<String> commands = Changes
 			.between(ADVISOR, Installed.of(plan(user, Map.of("work_mem", "9MB"))),
-					plan(user, Map.of("max_connections", "520")), false)
+					plan(user, Map.of("max_connections", "520")))
 			.commands();
 		Path script = Files.writeString(this.folder.resolve("change.sh"), STAND_INS + String.join("\n", commands));
 		return Command.of("bash", script.toString()).with("FAILING", failing).run();

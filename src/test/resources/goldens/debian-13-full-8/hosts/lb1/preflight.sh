@@ -36,6 +36,8 @@ else
 	# A second address or network card in the same subnet can take over the route.
 	peer=$(printf '%s\n' 192.0.2.11 192.0.2.12 192.0.2.13 | grep -vxF "$address" | head -n 1)
 	own=$(ip -4 route get "$peer" 2>/dev/null | sed -n 's/.* src \([^ ]*\).*/\1/p')
+	# The VIP takes over the route while it has the subnet's former prefix length, which these files correct.
+	[ "$own" != 192.0.2.100 ] || echo ", $addresses" | grep -qF ', 192.0.2.100/24 ' || own=
 	[ -z "$own" ] || [ "$own" = "$address" ] ||
 		complain "this host connects to the other hosts from $own, but they only accept $address. Make that address the first one on its interface, and route the cluster's subnet through it"
 fi
@@ -57,6 +59,8 @@ if [ -d "$claim" ] && [ ! -e "$claim/claim" ]; then
 		$2 == "dev" { vip = $1 " on " $3 }
 		END { if (vip) print ", VIP " vip ", router " router }' /etc/keepalived/keepalived.conf 2>/dev/null || true)"
 fi
+# The subnet can grow or shrink, because a reload gives the VIP its new prefix length.
+known=$(echo "$known" | sed 's,/[0-9]* on ,/24 on ,')
 shipped() {
 	sum=$(dpkg-query -W -f='${Conffiles}\n' 2>/dev/null | awk -v path="$1" '$1 == path { print $2; exit }')
 	[ "$(md5sum <"$1" | cut -d' ' -f1)" = "$sum" ]

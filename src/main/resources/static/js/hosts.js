@@ -11,13 +11,16 @@
     return new DOMParser().parseFromString(await answer.text(), 'text/html');
   };
 
-  // Without this script, the page can't know what the user types, so Share always offers both.
+  // Without this script, the page can't know what the user types, so Share always offers to withhold it.
   const offerAddresses = () => {
     const choice = form.querySelector('#share-addresses');
     const harmless = choice.dataset.harmless.split(' ');
     const own = [...form.querySelectorAll('.entries :is([type=text], textarea, [name=vip])')].some(({ name, value }) => value.trim() && !harmless.includes(name));
     choice.hidden = !own;
     form.querySelector('#share-means').hidden = own;
+    const addresses = [...form.querySelectorAll('[type=text][name$=".address"]')].some(({ value }) => value.trim());
+    form.querySelector('#my-addresses').hidden = !addresses;
+    form.querySelector('#my-entries').hidden = addresses;
   };
   ['input', 'updated', 'pageshow'].forEach((type) => addEventListener(type, offerAddresses));
 

@@ -50,13 +50,29 @@ class SharingIT extends BrowserTest {
 		page.click("#share");
 		assertThat(page.isVisible("#addresses-mine")).isFalse();
 
+		page.fill("#cluster", "orders");
+		assertThat(page.innerText("#sharing")).contains("My entries").doesNotContain("My addresses");
 		page.fill("#hosts-0-address", "10.8.0.11");
+		assertThat(page.innerText("#sharing")).contains("My addresses").doesNotContain("My entries");
 		page.check("#addresses-examples");
 		assertThat(page.locator("#create").boundingBox().y).isGreaterThan(page.locator("#madeBy-hint").boundingBox().y);
 		page.fill("#purpose", "Shop");
 		shareFromHere(page);
 
 		assertThat(answers(page) + page.content()).contains("databaseMemoryGb: 48", "Shop").doesNotContain(PRIVATE);
+	}
+
+	@Test
+	void withoutJavaScriptOwnAddressesAreOfferedOnceTheyWereSent() {
+		Page page = open(desktop().setJavaScriptEnabled(false));
+		page.navigate("/advice/hosts?derive=all");
+		page.fill("#hosts-0-address", "10.8.0.11");
+		page.click("#share");
+		assertThat(page.innerText("#sharing")).contains("Example addresses").doesNotContain("My addresses");
+		page.click("#create");
+		page.locator("#hosts-1-address-error").waitFor();
+		unfold(page, "#sharing");
+		assertThat(page.innerText("#sharing")).contains("My addresses").doesNotContain("My entries");
 	}
 
 	@Test

@@ -44,18 +44,19 @@ class CompareController {
 	 * @param name a preset's title, or the answers that differ from the other side
 	 * @param link the link to the recommendation
 	 * @param answers the answers as a query string, without the question mark
+	 * @param files the same for the routes for files, which need the version
 	 */
-	record Side(String name, String link, String answers) {
+	record Side(String name, String link, String answers, String files) {
 
 		/** Returns the URL of the page that shows a generated file. */
 		public String file(String path) {
-			return "/advice/files/" + path + (this.answers.isEmpty() ? "" : "?" + this.answers);
+			return "/advice/files/" + path + (this.files.isEmpty() ? "" : "?" + this.files);
 		}
 
 		/** Link to a file's page, highlighting the differences from the other side. */
 		public String fileSince(String path, Side other) {
-			return "/advice/files/" + path + "?" + this.answers + (this.answers.isEmpty() ? "" : "&") + FilesPage.SINCE
-					+ "=" + UriUtils.encode(other.answers, StandardCharsets.UTF_8);
+			return "/advice/files/" + path + "?" + this.files + (this.files.isEmpty() ? "" : "&") + FilesPage.SINCE
+					+ "=" + UriUtils.encode(other.files, StandardCharsets.UTF_8);
 		}
 
 	}
@@ -120,8 +121,9 @@ class CompareController {
 		return GivenAnswers.of(this.advisor.questionnaire(), MultiValueMap.fromSingleValue(preset.answers()));
 	}
 
+	/** Each side is the cluster that its link shows. */
 	private Recommendation consult(GivenAnswers given) {
-		return this.advisor.consult(given.asked(), given.built());
+		return this.advisor.consult(given.inLatestVersion().asked(), given.built());
 	}
 
 	private Side side(GivenAnswers given, String unlike) {
@@ -133,7 +135,9 @@ class CompareController {
 			.map(Preset::title)
 			.findFirst()
 			.orElse(carried.equals(defaults().carried()) ? DEFAULTS : unlike.isEmpty() ? "Your answers" : unlike);
-		return new Side(name, GivenAnswers.link("/advice", carried), GivenAnswers.query(carried));
+		Map<String, String> files = given.inLatestVersion().answers().inSameVersion(carried);
+		return new Side(name, GivenAnswers.link("/advice", carried), GivenAnswers.query(carried),
+				GivenAnswers.query(files));
 	}
 
 }

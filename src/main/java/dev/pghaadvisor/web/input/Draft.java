@@ -125,6 +125,12 @@ public record Draft(GivenAnswers given, HostTable table, AssumptionForm assumpti
 		return !own.equals(EnteredFields.anonymous(own));
 	}
 
+	/** Returns whether the user entered a host's address. */
+	public boolean hasAddresses() {
+		ClusterPlan plan = this.recommendation.plan();
+		return plan != null && !(plan.inventory().isExample() && sheet(plan).isEmpty());
+	}
+
 	/** The hosts as the form shows them. */
 	public HostSheet sheet(ClusterPlan plan) {
 		MultiValueMap<String, String> typed = this.table.fields();

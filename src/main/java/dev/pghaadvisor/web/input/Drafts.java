@@ -9,6 +9,7 @@ import java.util.Optional;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
@@ -16,6 +17,7 @@ import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.network.EtcdEndpoint;
+import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.text.Messages;
@@ -131,7 +133,7 @@ public class Drafts {
 		errors.addAll(table.gaps());
 		Recommendation recommendation;
 		try {
-			recommendation = this.advisor.consult(answers, TypedInventory.json(table.fields()));
+			recommendation = consult(answers, table);
 		}
 		catch (InvalidInventoryException ex) {
 			errors.addAll(ex.errors());
@@ -145,6 +147,22 @@ public class Drafts {
 		table.questions().forEach((asked) -> errors.removeIf((error) -> error.field().equals(asked.field())));
 		errors.addAll(table.questions());
 		return draft(given, table, typed, recommendation, errors);
+	}
+
+	/**
+	 * The form keeps a VIP that a new cluster doesn't use, but the files don't get it.
+	 */
+	private Recommendation consult(Map<String, String> answers, HostTable table) {
+		Map<String, Object> inventory = TypedInventory.json(table.fields());
+		Recommendation recommendation = this.advisor.consult(answers, inventory);
+		ClusterPlan plan = recommendation.plan();
+		if (plan == null || plan.shape().entry() == ClientAccess.KEEPALIVED || table.sheet() == null
+				|| Built.isIn(inventory)) {
+			return recommendation;
+		}
+		Map<String, Object> used = new LinkedHashMap<>(inventory);
+		used.keySet().removeAll(List.of(InventoryFields.VIP.id(), InventoryFields.STANDBY_VIP.id()));
+		return used.equals(inventory) ? recommendation : this.advisor.consult(answers, used);
 	}
 
 	private static boolean canKeepServer(Recommendation recommendation) {

@@ -187,7 +187,7 @@ public record GivenAnswers(Answers answers, Map<String, String> built, List<Stri
 	 * form adds hosts. Without hosts, derive=all only differs in its interface and a
 	 * lab's size.
 	 */
-	GivenAnswers inLatestVersion() {
+	public GivenAnswers inLatestVersion() {
 		if (running() || this.answers.derive() != Derive.ALL || this.answers.questionnaire().asks(RequestVersion.KEY)) {
 			return this;
 		}

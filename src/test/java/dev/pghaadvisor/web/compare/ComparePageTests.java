@@ -42,6 +42,12 @@ class ComparePageTests {
 	}
 
 	@Test
+	void aLabIsAsSmallAsItsRecommendation() {
+		assertThat(this.mvc.get().uri("/compare?a={a}", "criticality=lab&derive=all")).bodyText()
+			.contains("How large is the database?", "Under 50", "since=criticality%3Dlab%26derive%3Dall%26version%3D2");
+	}
+
+	@Test
 	void identicalAnswersShowNoDifferences() {
 		assertThat(this.mvc.get().uri("/compare?b={b}", "derive=all")).hasStatusOk()
 			.bodyText()

@@ -3,12 +3,13 @@ package dev.pghaadvisor.web.input;
 import java.util.HashMap;
 import java.util.Map;
 
+import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.bundle.AnswersFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.util.MultiValueMap;
 
-import dev.pghaadvisor.advice.Recommendations;
+import org.springframework.util.MultiValueMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,8 +35,11 @@ class UnusedHostsTests {
 		assertThat(after.recommendation().advice().given()).isEmpty();
 		assertThat(after.isReady()).isEqualTo(ready);
 		assertThat(after.unusedAddresses()).containsExactly(unused.split(" "));
-		// A report's answers.yaml records the VIP in any case.
-		assertThat(after.shared(true).values()).doesNotContain(unused.replace(" 10.8.0.100", "").split(" "));
+		assertThat(AnswersFile.yaml(after.recommendation().plan())).doesNotContain(unused.split(" "));
+		// An incomplete draft has the example VIP, and can't be shared with its
+		// addresses.
+		assertThat(after.shared(true).values())
+			.doesNotContain((ready ? unused : unused.replace(" 10.8.0.100", "")).split(" "));
 		assertThat(answering(after.fields(), "").fields()).isEqualTo(before.fields());
 	}
 

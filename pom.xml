@@ -443,6 +443,18 @@
 			</properties>
 		</profile>
 		<profile>
+			<!-- Does the same for -Dit.test. A profile can only be activated by one property. -->
+			<id>named-integration-test</id>
+			<activation>
+				<property>
+					<name>it.test</name>
+				</property>
+			</activation>
+			<properties>
+				<advisor.tests.excluded>lab</advisor.tests.excluded>
+			</properties>
+		</profile>
+		<profile>
 			<!-- Boots machines and deploys bundles (see docs/contributing.md). This profile runs only the tests marked with @Lab. -->
 			<id>lab</id>
 			<build>

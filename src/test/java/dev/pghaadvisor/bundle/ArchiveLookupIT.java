@@ -14,6 +14,7 @@ import dev.pghaadvisor.review.Reviews;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Requires(Requirement.HOST_SHELL)
 @Exhaustive
+@TimeLimited
 class ArchiveLookupIT {
 
 	private static final Bundle BUNDLE = Components

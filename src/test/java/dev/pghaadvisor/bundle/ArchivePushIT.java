@@ -11,6 +11,7 @@ import dev.pghaadvisor.review.Reviews;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Requires(Requirement.HOST_SHELL)
 @Exhaustive
+@TimeLimited
 class ArchivePushIT {
 
 	private static final Bundle BUNDLE = Components

@@ -71,6 +71,14 @@ class SmallZipTests {
 	}
 
 	@Test
+	void theWizardsLabOnlyAddsEachHostsScriptThatFindsTheInterface() {
+		Sample lab = Sample.DEFAULT.with(Map.of("criticality", "lab"), Map.of());
+		Set<String> added = new TreeSet<>(WRITER.bundle(small(lab.recommendation())).files().keySet());
+		added.removeAll(WRITER.bundle(small(consult("criticality", "lab"))).files().keySet());
+		assertThat(added).hasSize(3).allMatch((path) -> path.endsWith("/pg-ha-interface"));
+	}
+
+	@Test
 	void theReadmeNamesItsReleaseAndMarksExampleAddresses() {
 		assertThat(WRITER.bundle(small(consult("criticality", "lab"))).file("README.md").text())
 			.contains("These addresses are examples", Release.NAME);

@@ -10,6 +10,7 @@ import dev.pghaadvisor.review.Reviews;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Runs Keepalived's check with stand-ins for curl and sleep. */
 @Requires(Requirement.HOST_SHELL)
 @Exhaustive
+@TimeLimited
 class VipCheckIT {
 
 	/** The files own and peer have an HAProxy's answers before and after a wait. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
@@ -119,9 +120,7 @@ class RuleBookTests {
 	}
 
 	private static Optional<ClusterPlan> plan(Map<String, String> answers) {
-		Advice advice = BOOK.advise(Answers.of(BOOK.questionnaire(), answers));
-		return (advice.design() == null) ? Optional.empty()
-				: Optional.of(Components.plan(advice, Inventory.example(Shape.of(advice))));
+		return Optional.ofNullable(Recommendations.ADVISOR.evaluate(answers, Map.of()).plan());
 	}
 
 }

@@ -27,6 +27,8 @@ import java.util.regex.Pattern;
 import dev.pghaadvisor.AdvisorApplication;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Heavy;
+import dev.pghaadvisor.support.Sweep;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,9 +41,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Heavy
 @Exhaustive
+@TimeLimited
 class AcknowledgedReportsIT {
 
-	private static final int REPORTS = 50;
+	private static final int REPORTS = Sweep.cases(16, 50);
 
 	private static final int SLOW = 500;
 

@@ -12,6 +12,7 @@ import java.sql.Statement;
 import javax.sql.DataSource;
 
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.TimeLimited;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /** Tests that {@link H2ToPostgresMigration} can be rerun after an interruption. */
 @OnPostgres
 @Exhaustive
+@TimeLimited
 class H2ToPostgresMigrationIT {
 
 	private static final int REPORTS = 250;

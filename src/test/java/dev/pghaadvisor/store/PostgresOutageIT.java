@@ -9,6 +9,7 @@ import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.LocalPostgres;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -31,6 +32,7 @@ import static org.awaitility.Awaitility.await;
 @Requires(Requirement.PROGRAMS)
 @ExtendWith(OutputCaptureExtension.class)
 @Exhaustive
+@TimeLimited
 class PostgresOutageIT {
 
 	@Test

@@ -85,10 +85,12 @@ class BundleCheckIT {
 		BUNDLES.values().forEach(UnpackedBundle::close);
 	}
 
+	/** A sample leaves the simple design to {@link PairwiseIT}. */
 	@TestFactory
 	Stream<DynamicTest> everyFilePassesValidation() {
 		return BUNDLES.entrySet()
 			.stream()
+			.filter((entry) -> Sweep.WHOLE || FULL.contains(entry.getKey()))
 			.flatMap((entry) -> Arrays.stream(Check.values())
 				.map((check) -> DynamicTest.dynamicTest(check + " of " + entry.getKey().shape(),
 						() -> passes(check, entry.getValue()))));

@@ -20,6 +20,7 @@ import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * that need a network or another user.
  */
 @Requires(Requirement.HOST_SHELL)
+@TimeLimited
 class GeneratedFilesIT {
 
 	/** The checks that need only the file itself and the files next to it. */

@@ -11,6 +11,7 @@ import dev.pghaadvisor.support.LocalPostgres;
 import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
+import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Runs the import between throwaway servers. Patroni's package brings psycopg2. */
 @Requires(Requirement.PROGRAMS)
 @Exhaustive
+@TimeLimited
 class ImportProgramIT {
 
 	private static final Path TESTS = Path.of("src/test/python").toAbsolutePath();

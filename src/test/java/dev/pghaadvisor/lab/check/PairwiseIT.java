@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,8 +31,10 @@ import dev.pghaadvisor.lab.machine.Enclosure;
 import dev.pghaadvisor.lab.machine.Image;
 import dev.pghaadvisor.lab.machine.Network;
 import dev.pghaadvisor.lab.machine.Root;
+import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.rules.RuleBook;
@@ -139,8 +142,8 @@ class PairwiseIT {
 
 	static List<Sample> samples() {
 		List<Map<String, String>> sets = Pairwise.of(RuleBook.bundled().questionnaire());
-		List<Sample> samples = new ArrayList<>(Sweep.of(4, Pairwise
-			.samples(IntStream.range(0, sets.size()).mapToObj((index) -> onAnImage(sets.get(index), index)).toList())));
+		List<Sample> pairs = Pairwise.samples(IntStream.range(0, sets.size()).mapToObj((index) -> onAnImage(sets.get(index), index)).toList());
+		List<Sample> samples = new ArrayList<>(Sweep.of(4, pairs));
 		List<Sample> named = new ArrayList<>(List.of(Sample.DEFAULT));
 		named.addAll(Persona.samples());
 		// This entry point needs several answers, so pairs don't guarantee it.
@@ -150,7 +153,21 @@ class PairwiseIT {
 			samples.add(Sample.of(sample.toString(), onAnImage(request.answers(), samples.size()), request.version())
 				.with(Map.of(), request.inventory()));
 		}
+		if (Sweep.WHOLE) {
+			List.copyOf(samples).forEach((sample) -> runningInTheRulesSize(sample).ifPresent(samples::add));
+		}
 		return samples;
+	}
+
+	/** The planner can improve on the size that the rules name, but a running cluster keeps it. */
+	private static Optional<Sample> runningInTheRulesSize(Sample sample) {
+		RuleBook book = RuleBook.bundled();
+		Map<String, String> answers = sample.request().answers();
+		return Optional.of(book.advise(Answers.of(book.questionnaire(), answers)))
+			.filter((advice) -> advice.design() != null)
+			.map(Shape::of)
+			.filter((shape) -> !shape.id().equals(sample.plan().shape().id()))
+			.map((shape) -> Sample.of(shape.id(), answers, RequestVersion.UNSTATED).with(Map.of(), Built.of(shape).toMap()));
 	}
 
 	/**

@@ -2,15 +2,10 @@ package dev.pghaadvisor.web.input;
 
 import java.util.Map;
 
-import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.bundle.Sample;
 import dev.pghaadvisor.forecast.Event;
 import dev.pghaadvisor.forecast.TypedAssumptions;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.inventory.Inventory;
-import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.rules.Advice;
-import dev.pghaadvisor.rules.RuleBook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -113,9 +108,7 @@ class AssumptionFormTests {
 	}
 
 	private static ClusterPlan plan() {
-		RuleBook book = RuleBook.bundled();
-		Advice advice = book.advise(Answers.of(book.questionnaire(), Map.of()));
-		return Components.plan(advice, Inventory.example(Shape.of(advice)));
+		return Sample.DEFAULT.plan();
 	}
 
 }

@@ -8,13 +8,13 @@ script_everywhere() {
 	for job in "${jobs[@]}"; do wait "$job"; done
 }
 
-# change NAME: runs bundle in that folder, and then the commands that it prints.
-change() {
+# regenerate NAME: runs bundle in that folder, and saves the commands that it prints.
+regenerate() {
 	lab update "$1"
 	says '^exit 0' cat ~/preview
 	sed -n '/^Run these commands/,/^Changed lines/s/^    //p' ~/preview | grep . >~/block
-	script -qefc 'bash ~/block' /dev/null </dev/null
 }
+change() { regenerate "$1"; script -qefc 'bash ~/block' /dev/null </dev/null; }
 
 copy_files() { script_on "$1" files; }
 check_folder() { script_everywhere check 2>&1 | tee ~/said; not grep differs ~/said; }

@@ -49,14 +49,16 @@ backup_certificate() {
 		names="$names,DNS:$address,IP:$address"
 		valid_for "$file" "IP:$address" || discard "$file"
 	done
-	[ -e "$file" ] || self_signed "$file" "/CN=$name" "subjectAltName=DNS:$name$names"
+	[ ! -e "$file" ] || return 0
+	for previous in "@raw${old:-.}@endraw"/hosts/*/etc/pgbackrest/own.pem "@raw${old:-.}@endraw"/second/hosts/*/etc/pgbackrest/own.pem; do
+		retire "$(certificates_in "$previous")"
+	done
+	self_signed "$file" "/CN=$name" "subjectAltName=DNS:$name$names"
 }
 
 # backup_host HOST OWN TRUSTED
 backup_host() {
 	backup_secrets "$1"
-	previous=@raw${old:-.}@endraw/$folder/own.pem
-	cmp -s "secrets/${stem}-$2.pem" "$previous" || retire "$(certificates_in "$previous")"
 	cp "secrets/${stem}-$2.pem" "$folder/own.pem"
 	openssl x509 -in "secrets/${stem}-$3.pem" -out "$folder/trusted.crt"
 }

@@ -22,6 +22,7 @@ export_secrets() {
 replace_certificate() {
 	case $4 in
 	*.pem | *.crt)
+		! cmp -s "$folder$4" "$4" || return 0
 		install -o "$1" -g "$2" -m "$3" "$folder$4" "$4.new"
 		mv "$4.new" "$4"
 		;;
@@ -36,8 +37,14 @@ etcd_is_whole() {
 }
 
 @endif
+@if(cluster.tls())
+@template.tls.reread(host = cluster.view(), address = "$address")
+@endif
 install_certificates() {
 	each_file replace_certificate
+	@if(cluster.tls())
+	trust_added_ca || fail "Patroni doesn't respond after its restart: read journalctl -u patroni, and repeat this command"
+	@endif
 	for service in $services; do
 		case $service in
 		@if(etcd)

@@ -167,7 +167,7 @@ chmod 700 secrets
 @if(!cluster.second())
 # Also take the secrets of former roles and backups, which the hosts still have. Each CA is copied with its generations.
 if [ -n "$old" ]; then
-	{ lasting "$old" | grep -v 'ca[.]pem$'; cd "$old/secrets"; printf '%s\n' replaced/* certificates/*; } | while read -r name; do
+	{ lasting "$old" | grep -v -e '^ca[.]' -e '^etcd-ca'; cd "$old/secrets"; printf '%s\n' replaced/* certificates/*; } | while read -r name; do
 		if [ -f "$old/secrets/$name" ] && [ ! -e "secrets/$name" ]; then
 			mkdir -p "$(dirname "secrets/$name")"
 			cp "$old/secrets/$name" secrets/new
@@ -227,6 +227,7 @@ if [ "$verb" = --rotate ]; then
 		esac
 	done
 	for name; do
+		! cmp -s "secrets/$name.next" "secrets/$name" || rm "secrets/$name.next"
 		secret "$name.next"
 		echo "ready: secrets/$name.next"
 	done
@@ -258,12 +259,14 @@ ${lines}
 @endfor
 
 ${""}
-# Tell the hosts which of their secrets this folder replaces on purpose.
-rm -f hosts/*/replaced
-if exists secrets/replaced/*; then
-	sums=$(awk '{ print $1 }' secrets/replaced/* | tr -d '\r' | while read -r value; do sum_of "$value"; done)
-	for folder in hosts/*/; do echo "$sums" >"$folder/replaced"; done
-fi
+# Tell the hosts which secrets this folder has replaced on purpose, and which CAs are about to go.
+sums=$(
+	awk '{ print $1 }' secrets/replaced/* 2>/dev/null | tr -d '\r' | while read -r value; do echo "replaced:$(sum_of "$value")"; done
+	for file in secrets/*.old.pem; do certificates_in "$file"; done | while read -r value; do echo "leaving:$(sum_of "$value")"; done
+)
+for folder in hosts/*/; do
+	if [ -n "$sums" ]; then echo "$sums" >"$folder/replaced"; else rm -f "$folder/replaced"; fi
+done
 @if(cluster.paired() && !cluster.second())
 @template.standby.after_prepare(cluster = cluster)
 @endif

@@ -10,7 +10,7 @@
 
 You can keep this folder in git. `.gitignore` leaves out `secrets/`, and the passwords and keys in `hosts/`. `.gitattributes` keeps the line endings, and folds the generated files in a review. Also commit `secrets.list`, in which `prepare.sh` writes the secrets' names.
 
-In a clone, restore `secrets/`, and run `sh prepare.sh`. The script stops if a listed secret is missing.
+In a clone, restore `secrets/`, and run `sh prepare.sh` before anything else. The script stops if a listed secret is missing. Pull before each change, because the hosts accept an older clone's settings and roles.
 
 If git already tracks secrets, `prepare.sh` prints the command that removes them. They stay in the history, so replace them too.
 
@@ -20,7 +20,7 @@ Before it takes any file, each host compares the folder's secrets with its own.
 
 | cause | what to do |
 |---|---|
-| Another copy of the folder has changed a secret. | Copy its `secrets/` here, and run `sh prepare.sh`. |
+| Another copy of the folder has changed a secret. | Move your `secrets/` out of this folder, copy the other one here, and run `sh prepare.sh`. |
 | You ran `sh prepare.sh` in a new zip. | Unpack it again, and run `sh prepare.sh --from OLD_DIR`. |
 @if(ansible)
 | The host missed a password change. | Run `ansible-playbook rotate.yml` again. |
@@ -35,7 +35,7 @@ Before it takes any file, each host compares the folder's secrets with its own.
 The hosts have the secrets${cluster.tls() ? ", apart from the CAs' keys" : ""}. PostgreSQL keeps running during these steps${backups ? ", and your backups stay readable" : ""}. Every host must be up. Start in a clone with the installed `answers.yaml`, and keep whatever is left of `secrets/`.
 
 @if(!ansible && !cluster.plan().inventory().databaseRoles().isEmpty())
-No host has a file with your additional roles' passwords. First copy each from its application to `secrets/roles/NAME`.
+No host has a file with your additional roles' passwords. First copy each from its application to `secrets/roles/NAME`. If one is gone, delete its line from `secrets.list`. You then get a new one, which you set with `\password NAME` in psql.
 
 @endif
 Run this on your machine. It copies the hosts' secrets into `hosts/`, and rebuilds `secrets/` from them. Any other value that was there moves to `secrets/unused/`.
@@ -57,7 +57,7 @@ sh prepare.sh --recover
 ```
 
 @if(cluster.tls())
-If that says that a CA has no key, [replace the CAs](${ansible ? "OPERATIONS.md" : ""}#replace-the-cas). Until then, you can't add a host or renew a certificate. To return to your own CA, run `sh prepare.sh --ca DIR`${ansible ? " and `site.yml`" : ""} before the first step.
+If that says that a CA has no key, [replace the CAs](${ansible ? "OPERATIONS.md" : ""}#replace-the-cas). Until then, you can't add a host or renew a certificate. The first step restarts Patroni on each host${cluster.direct() ? "" : ", so HAProxy can close the sessions once"}. To return to your own CA, run `sh prepare.sh --ca DIR`${ansible ? " and `site.yml`" : ""} before the first step.
 
 @endif
 Finally, back up `secrets/`, and commit `secrets.list`.

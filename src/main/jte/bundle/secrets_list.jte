@@ -2,7 +2,7 @@
 # lasting FOLDER: names its secrets that can't be derived from others, apart from those of a change in progress.
 lasting() (
 	cd "$1/secrets"
-	for name in ${cluster.secretNames()} roles/* *ca.pem backup-passphrase *-database.pem *-repository.pem s3-key s3-secret s3-ca.crt etcd/*; do
+	for name in ${cluster.secretNames()} roles/* ca.pem etcd-ca.pem etcd-ca-second.pem backup-passphrase *-database.pem *-repository.pem s3-key s3-secret s3-ca.crt etcd/*; do
 		case $name in *.new) ;; *) [ ! -s "$name" ] || echo "$name" ;; esac
 	done | LC_ALL=C sort
 )
@@ -35,5 +35,5 @@ require_listed() {
 $missing
 Copy secrets/ from your backup, or from the folder that last changed the cluster. Without a copy, see 'Recover lost secrets' in SECRETS.md.
 If the cluster doesn't use one of them, delete its line from secrets.list.
-To start a new cluster from these files, delete secrets.list in a fresh clone, or unpack the zip again."
+To start a new cluster from these files, delete secrets.list in a fresh clone. Then enter its own name and addresses in answers.yaml, and run the advisor's bundle command."
 }

@@ -26,7 +26,11 @@ recover() {
 # recover_authority NAME FILE: no host has a CA's key. Unless this folder has it, the certificates stand in for the CA.
 recover_authority() {
 	! roots "$1" | cmp -s - "$2" || return 0
-	recover "$1.pem" "$2"
+	found=$2
+	for file in "secrets/$1.pem" "secrets/$1.next.pem" "secrets/$1.old.pem"; do
+		if has_key "$file" && root_of "$file" | cmp -s - "$2"; then found=$file; fi
+	done
+	recover "$1.pem" "$found"
 	set_aside "$1.next.pem"
 	set_aside "$1.old.pem"
 }

@@ -12,6 +12,7 @@
 #                               or doesn't match its key. Also lists certificates that expire within 30 days
 #   pg-ha-certificates soon     also fails if a certificate expires within 30 days. Run daily by pg-ha-certificates.timer
 #   pg-ha-certificates shown    also checks that each service uses its current certificate, since some need a reload first
+#   pg-ha-certificates use      also restarts Patroni if only that makes it trust a new CA. Run by site.yml
 set -u
 
 verb=@raw${1:-}@endraw
@@ -95,4 +96,10 @@ if [ "$verb" = shown ]; then
 	shows ${TlsFiles.ETCD} ${Ports.ETCD_PEER}
 	@endif
 fi
+@if(host.postgresql())
+@template.tls.reread(host = host, address = host.address())
+if [ "$verb" = use ] && [ "$status" = 0 ]; then
+	trust_added_ca || complain "Patroni doesn't respond after its restart: see journalctl -u patroni"
+fi
+@endif
 exit "$status"

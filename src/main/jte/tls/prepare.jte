@@ -64,6 +64,8 @@ authority() {
 			[ ! -e "$old/secrets/$file" ] || { cp "$old/secrets/$file" secrets/new && mv secrets/new "secrets/$file"; }
 		done
 	fi
+	# Copying a newer secrets/ over an older one leaves the files of finished steps behind.
+	! cmp -s "secrets/$1.next.pem" "secrets/$1.pem" || rm "secrets/$1.next.pem"
 	if [ "$1" = ca ] && [ -n "$elsewhere" ]; then
 		[ -e requests/ca.crt ] || return 0
 		{ awk 1 requests/ca.crt; [ ! -e secrets/ca.pem ] || root_of secrets/ca.pem; } >secrets/ca.new

@@ -4,9 +4,10 @@
   gather_facts: false
   tasks:
     - name: Run the certificate check
-      ansible.builtin.command: /usr/local/sbin/pg-ha-certificates
+      ansible.builtin.command: /usr/local/sbin/pg-ha-certificates use
+      throttle: 1
       register: certificates
-      changed_when: false
+      changed_when: certificates.stdout is search('restarting')
       failed_when: false
 
     - name: Stop before anything starts or reloads with invalid certificates

@@ -99,6 +99,17 @@ class SecondCopyIT {
 	}
 
 	@Test
+	void anOutdatedCopyBringsBackNoCaOrCertificate() throws IOException {
+		assertThat(run(WITH_A_ROLE, """
+				for step in '' --new-ca --use-ca; do prepare $step; install; done
+				cp -r . ../stale; prepare --drop-ca; install
+				(cd ../stale; refused install)
+				cp -r secrets ../backup; rm secrets/backup-*.pem; prepare; install
+				rm -r secrets; mv ../backup secrets; prepare; refused install
+				""")).contains("has dropped a CA", "for secrets/backup-*.pem.");
+	}
+
+	@Test
 	void aHostFollowsToAnOwnCaAndAnExternalSigner() throws IOException {
 		assertThat(run(WITH_A_ROLE,
 				"""
@@ -122,7 +133,7 @@ class SecondCopyIT {
 		assertThat(run(Sample.STANDBY, """
 				prepare; prepare --new-ca; rm second/uninstalled; install; clone; recover
 				diff -r hosts ../one/hosts; diff -r second/hosts ../one/second/hosts
-				refused prepare --renew
+				refused prepare --renew; grep -qx etcd-ca-second.pem secrets.list
 				for step in --new-ca --use-ca --drop-ca; do prepare $step; install; rm second/uninstalled; done
 				grep -c BEGIN secrets/ca.crt secrets/etcd-ca-second.crt
 				""")).contains("has no key", "secrets/ca.crt:1", "secrets/etcd-ca-second.crt:1");

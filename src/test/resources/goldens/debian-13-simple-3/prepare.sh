@@ -154,7 +154,7 @@ first=hosts/pg1/etc
 # lasting FOLDER: names its secrets that can't be derived from others, apart from those of a change in progress.
 lasting() (
 	cd "$1/secrets"
-	for name in replication rewind restapi application roles/* *ca.pem backup-passphrase *-database.pem *-repository.pem s3-key s3-secret s3-ca.crt etcd/*; do
+	for name in replication rewind restapi application roles/* ca.pem etcd-ca.pem etcd-ca-second.pem backup-passphrase *-database.pem *-repository.pem s3-key s3-secret s3-ca.crt etcd/*; do
 		case $name in *.new) ;; *) [ ! -s "$name" ] || echo "$name" ;; esac
 	done | LC_ALL=C sort
 )
@@ -187,7 +187,7 @@ require_listed() {
 $missing
 Copy secrets/ from your backup, or from the folder that last changed the cluster. Without a copy, see 'Recover lost secrets' in SECRETS.md.
 If the cluster doesn't use one of them, delete its line from secrets.list.
-To start a new cluster from these files, delete secrets.list in a fresh clone, or unpack the zip again."
+To start a new cluster from these files, delete secrets.list in a fresh clone. Then enter its own name and addresses in answers.yaml, and run the advisor's bundle command."
 }
 
 
@@ -255,7 +255,7 @@ chmod 700 secrets
 [ -z "$old" ] || [ ! -e "$old/secrets/former" ] || cp "$old/secrets/former" secrets/former
 # Also take the secrets of former roles and backups, which the hosts still have. Each CA is copied with its generations.
 if [ -n "$old" ]; then
-	{ lasting "$old" | grep -v 'ca[.]pem$'; cd "$old/secrets"; printf '%s\n' replaced/* certificates/*; } | while read -r name; do
+	{ lasting "$old" | grep -v -e '^ca[.]' -e '^etcd-ca'; cd "$old/secrets"; printf '%s\n' replaced/* certificates/*; } | while read -r name; do
 		if [ -f "$old/secrets/$name" ] && [ ! -e "secrets/$name" ]; then
 			mkdir -p "$(dirname "secrets/$name")"
 			cp "$old/secrets/$name" secrets/new
@@ -288,7 +288,11 @@ recover() {
 # recover_authority NAME FILE: no host has a CA's key. Unless this folder has it, the certificates stand in for the CA.
 recover_authority() {
 	! roots "$1" | cmp -s - "$2" || return 0
-	recover "$1.pem" "$2"
+	found=$2
+	for file in "secrets/$1.pem" "secrets/$1.next.pem" "secrets/$1.old.pem"; do
+		if has_key "$file" && root_of "$file" | cmp -s - "$2"; then found=$file; fi
+	done
+	recover "$1.pem" "$found"
 	set_aside "$1.next.pem"
 	set_aside "$1.old.pem"
 }
@@ -355,6 +359,7 @@ if [ "$verb" = --rotate ]; then
 		esac
 	done
 	for name; do
+		! cmp -s "secrets/$name.next" "secrets/$name" || rm "secrets/$name.next"
 		secret "$name.next"
 		echo "ready: secrets/$name.next"
 	done
@@ -439,6 +444,8 @@ authority() {
 			[ ! -e "$old/secrets/$file" ] || { cp "$old/secrets/$file" secrets/new && mv secrets/new "secrets/$file"; }
 		done
 	fi
+	# Copying a newer secrets/ over an older one leaves the files of finished steps behind.
+	! cmp -s "secrets/$1.next.pem" "secrets/$1.pem" || rm "secrets/$1.next.pem"
 	if [ "$1" = ca ] && [ -n "$elsewhere" ]; then
 		[ -e requests/ca.crt ] || return 0
 		{ awk 1 requests/ca.crt; [ ! -e secrets/ca.pem ] || root_of secrets/ca.pem; } >secrets/ca.new
@@ -640,11 +647,13 @@ EOF
 	add "hosts/$host/etc/patroni/application_password" <secrets/application
 done
 
-# Tell the hosts which of their secrets this folder replaces on purpose.
-rm -f hosts/*/replaced
-if exists secrets/replaced/*; then
-	sums=$(awk '{ print $1 }' secrets/replaced/* | tr -d '\r' | while read -r value; do sum_of "$value"; done)
-	for folder in hosts/*/; do echo "$sums" >"$folder/replaced"; done
-fi
+# Tell the hosts which secrets this folder has replaced on purpose, and which CAs are about to go.
+sums=$(
+	awk '{ print $1 }' secrets/replaced/* 2>/dev/null | tr -d '\r' | while read -r value; do echo "replaced:$(sum_of "$value")"; done
+	for file in secrets/*.old.pem; do certificates_in "$file"; done | while read -r value; do echo "leaving:$(sum_of "$value")"; done
+)
+for folder in hosts/*/; do
+	if [ -n "$sums" ]; then echo "$sums" >"$folder/replaced"; else rm -f "$folder/replaced"; fi
+done
 list_secrets
 echo "ready: the application's password is in secrets/application"

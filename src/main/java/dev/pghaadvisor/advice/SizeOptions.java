@@ -47,9 +47,7 @@ final class SizeOptions {
 
 			.map((nodes) -> sizeOption(nodes, cluster,
 					(nodes.design() == advice.design()) ? advice.settings() : others))
-			// Each row says what its extra hosts or services buy.
-.filter((size) -> size == cluster || size.shape().nodes().hosts() != chosen.nodes().hosts() || size.shape().services() != chosen.services())
-.sorted(Comparator.comparing((Assessment size) -> size.shape().nodes().hosts())
+			.sorted(Comparator.comparing((Assessment size) -> size.shape().nodes().hosts())
 				.thenComparing((size) -> size.shape().services()))
 			.toList();
 	}

@@ -19,18 +19,18 @@ import org.jspecify.annotations.Nullable;
  */
 public record Offer(Message gain, List<Message> costs, String action, String query, Kind kind) {
 
-public enum Kind {
+	public enum Kind {
 
-/** Changes answers, and keeps a design that the user chose. */
-ANSWERS,
+		/** Changes answers, and keeps a design that the user chose. */
+		ANSWERS,
 
-/** Does the same to remove the risk that it follows. */
-WITHOUT_RISK,
+		/** Does the same to remove the risk that it follows. */
+		WITHOUT_RISK,
 
-/** Leads to the other design. */
-DESIGN
+		/** Leads to the other design. */
+		DESIGN
 
-}
+	}
 
 	public Offer {
 		costs = List.copyOf(costs);
@@ -75,11 +75,11 @@ DESIGN
 	}
 
 	/** Introduces the action where it has no button. */
-public Message label() {
-return Message.of((this.kind == Kind.WITHOUT_RISK) ? "offer.without-risk" : "offer.option");
-}
+	public Message label() {
+		return Message.of((this.kind == Kind.WITHOUT_RISK) ? "offer.without-risk" : "offer.option");
+	}
 
-/**
+	/**
 	 * Returns whether this is only a button for the advice above it, which paper has no
 	 * use for.
 	 */

@@ -85,10 +85,12 @@ public final class Offers {
 	}
 
 	private Optional<Offer> fix(Notice notice) {
-Offer.Kind kind = this.view.alternatives().notices().contains(notice) ? Offer.Kind.ANSWERS : Offer.Kind.WITHOUT_RISK;
+		Offer.Kind kind = this.view.alternatives().notices().contains(notice) ? Offer.Kind.ANSWERS
+				: Offer.Kind.WITHOUT_RISK;
 		Remedy remedy = notice.sharedRemedy();
 		return (remedy != null) ? Optional.of(Offer.of(remedy, notice.fix(), Message.of("offer.meets-it")))
-				: Optional.ofNullable(notice.fix()).map((fix) -> new Offer(Message.NONE, fix.givesUp(), fix.words(), fix.query(), kind));
+				: Optional.ofNullable(notice.fix())
+					.map((fix) -> new Offer(Message.NONE, fix.givesUp(), fix.words(), fix.query(), kind));
 	}
 
 	Offers withTopics() {

@@ -66,7 +66,8 @@ final class TopicRows {
 		List<Finding> lost = in(topic, this.overruled);
 		List<Message> follows = new ArrayList<>();
 		lost.forEach((finding) -> follows.add(Arguments.because(finding)));
-		if (!lost.isEmpty() && isFirstOverruled(topic)) { follows.add(Message.of("row.design.overruled." + overruledBy()));
+		if (!lost.isEmpty() && isFirstOverruled(topic)) {
+			follows.add(Message.of("row.design.overruled." + overruledBy()));
 		}
 		own.forEach((finding) -> follows.add(Arguments.because(finding)));
 		this.effects.lines()
@@ -88,11 +89,15 @@ final class TopicRows {
 	}
 
 	/** Every topic is overruled for the same reason, so only the first gives it. */
-private boolean isFirstOverruled(Section topic) {
-return this.answers.questionnaire().sections().stream().takeWhile((earlier) -> earlier != topic).allMatch((earlier) -> in(earlier, this.overruled).isEmpty());
-}
+	private boolean isFirstOverruled(Section topic) {
+		return this.answers.questionnaire()
+			.sections()
+			.stream()
+			.takeWhile((earlier) -> earlier != topic)
+			.allMatch((earlier) -> in(earlier, this.overruled).isEmpty());
+	}
 
-private String overruledBy() {
+	private String overruledBy() {
 		Advice advice = this.plan.advice();
 		if (advice.ruled() == Design.FULL) {
 			return "by-full";

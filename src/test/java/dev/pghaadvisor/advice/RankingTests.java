@@ -254,14 +254,14 @@ class RankingTests {
 		return ADVISOR.evaluate(Recommendations.answers("version=2&" + query), inventory);
 	}
 
-@Test
-void theFasterDesignWinsAMissedLimitUnlessTheHostsMightAlreadyRun() {
-Map<String, String> answers = Recommendations.answers("derive=all&network=aws&rto=30s");
-Map<String, Object> hosts = Recommendations.hosts("", "", "");
-hosts.keySet().retainAll(List.of("hosts"));
-answers.put("backups", "own");
-assertThat(Recommendations.ADVISOR.evaluate(answers, Map.of()).plan().shape().size()).isEqualTo("full-3");
-assertThat(Recommendations.ADVISOR.evaluate(answers, hosts).plan().shape().size()).isEqualTo("simple-3");
-}
+	@Test
+	void theFasterDesignWinsAMissedLimitUnlessTheHostsMightAlreadyRun() {
+		Map<String, String> answers = Recommendations.answers("derive=all&network=aws&rto=30s");
+		Map<String, Object> hosts = Recommendations.hosts("", "", "");
+		hosts.keySet().retainAll(List.of("hosts"));
+		answers.put("backups", "own");
+		assertThat(Recommendations.ADVISOR.evaluate(answers, Map.of()).plan().shape().size()).isEqualTo("full-3");
+		assertThat(Recommendations.ADVISOR.evaluate(answers, hosts).plan().shape().size()).isEqualTo("simple-3");
+	}
 
 }

@@ -98,7 +98,8 @@ class RequirementsTests {
 		Recommendation advice = wizard("rpo=zero", hosts("postgresql etcd", "postgresql etcd", "etcd"));
 		assertThat(advice.plan().synchronous().strict()).isFalse();
 		assertThat(advice.explanation().remedy(verdict(advice, "rpo")).orElseThrow().inYaml())
-			.startsWith("To meet it, give db3 the role postgresql. In return: A restore takes about twice as long. " + "Writes stop while no replica");
+			.startsWith("To meet it, give db3 the role postgresql. In return: A restore takes about twice as long. "
+					+ "Writes stop while no replica");
 		assertThat(advice.warnings()).extracting(Finding::rule).contains("one-replica-only");
 		assertThat(ADVISOR.withExampleAddresses(advice).warnings().toString()).doesNotContain("db1");
 	}

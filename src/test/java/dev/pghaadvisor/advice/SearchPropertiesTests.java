@@ -182,12 +182,15 @@ class SearchPropertiesTests {
 		};
 	}
 
-	/** The bound after a second failure can grow, because waiting commits allow a higher lag limit. */
-private static double lossInOneFailure(DataLoss loss) {
-return loss.rare() ? 0 : loss.seconds();
-}
+	/**
+	 * The bound after a second failure can grow, because waiting commits allow a higher
+	 * lag limit.
+	 */
+	private static double lossInOneFailure(DataLoss loss) {
+		return loss.rare() ? 0 : loss.seconds();
+	}
 
-private static boolean isStrongerSomewhere(Trial one, Trial other) {
+	private static boolean isStrongerSomewhere(Trial one, Trial other) {
 		List<Boolean> own = guarantees(one);
 		List<Boolean> others = guarantees(other);
 		return IntStream.range(0, own.size()).anyMatch((index) -> own.get(index) && !others.get(index));

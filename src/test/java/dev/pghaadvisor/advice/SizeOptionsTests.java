@@ -34,9 +34,10 @@ class SizeOptionsTests {
 				Assessment before = sizeOptions.get(step - 1);
 				assertThat(sizeOption.shape().nodes().hosts()).isGreaterThanOrEqualTo(before.shape().nodes().hosts());
 				// Two dedicated proxy hosts need one fewer service than running a proxy
-				// on all three hosts.
+				// on all three hosts. Only sizes of different designs can tie.
 				assertThat(sizeOption.shape().nodes().hosts() > before.shape().nodes().hosts()
-						|| sizeOption.shape().services() > before.shape().services())
+						|| sizeOption.shape().services() > before.shape().services()
+|| sizeOption.shape().services() == before.shape().services() && sizeOption.shape().design() != before.shape().design())
 					.as(recommendation.given().toString())
 					.isTrue();
 			}

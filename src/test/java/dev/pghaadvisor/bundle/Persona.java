@@ -43,7 +43,8 @@ public enum Persona {
 			Map.of("routing", "advanced", "hosts", "three", "network", "routed", "drivers", "multi-host")),
 
 	/** A cloud start-up that serves its pages from replicas. */
-	STARTUP("debian-13-simple-3-cloud-lb", Map.of("criticality", "internal", "network", "aws", "read-scaling", "now"), Map.of("design", "simple")),
+	STARTUP("debian-13-simple-3-cloud-lb", Map.of("criticality", "internal", "network", "aws", "read-scaling", "now"),
+			Map.of("design", "simple")),
 
 	/** An office with two servers and a witness. */
 	OFFICE("debian-13-simple-2w", Map.of("criticality", "internal", "hosts", "two-and-witness")),
@@ -55,7 +56,8 @@ public enum Persona {
 	TELEMETRY("debian-13-simple-6", Map.of("criticality", "internal", "write-load", "heavy", "layers", "separate")),
 
 	/** A bank with three data centres. */
-	BANK("debian-13-simple-3-three-sites", Map.of("criticality", "internal", "sites", "three"), Map.of("design", "simple")),
+	BANK("debian-13-simple-3-three-sites", Map.of("criticality", "internal", "sites", "three"),
+			Map.of("design", "simple")),
 
 	/** A hospital with two data centres and a third site that only votes. */
 	HOSPITAL("debian-13-full-4w-three-sites", Map.of("criticality", "mission-critical", "sites", "two-and-witness"),

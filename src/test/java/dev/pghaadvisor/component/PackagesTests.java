@@ -40,7 +40,8 @@ class PackagesTests {
 			.stream()
 			.filter((path) -> path.endsWith(Packages.SETUP))
 			.map((path) -> path.split("/")[1])).containsExactlyInAnyOrder("pg1", "pg2", "pg3", "backup1");
-		assertThat(bundle.file("README.md").text()).contains("Not tried on Debian 13 with the PostgreSQL project's packages.");
+		assertThat(bundle.file("README.md").text())
+			.contains("Not tried on Debian 13 with the PostgreSQL project's packages.");
 	}
 
 	@Test

@@ -73,7 +73,7 @@ class OfferFormatsTests {
 		formats.replaceAll((name, text) -> HtmlUtils.htmlUnescape(text.replaceAll("<[a-z/][^>]*>|\\\\|`", ""))
 			.replaceAll("[\\s\\h]+", " "));
 		formats.replaceAll((name, text) -> text.replace("Option without this risk:", "Option:"));
-return formats;
+		return formats;
 	}
 
 	private void checkOffers(ReportView view, String format, String text, String query) {

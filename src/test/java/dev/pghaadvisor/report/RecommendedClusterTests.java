@@ -85,7 +85,8 @@ class RecommendedClusterTests {
 	@Test
 	void aFourthDatabaseHostHasAReason() {
 		DesignReasons reasons = view(consult("host-failures=two&hosts=five", Map.of())).designReasons();
-assertThat(reasons.topics().get(3).consequence()).contains("With 4 database hosts, two can fail", "etcd has 5 members");
+		assertThat(reasons.topics().get(3).consequence()).contains("With 4 database hosts, two can fail",
+				"etcd has 5 members");
 	}
 
 	@Test

@@ -63,9 +63,11 @@ class SmallestClusterTests {
 	void aDefaultThatAChoiceRulesOutIsAConsequence(String query, String questions) {
 		ReportView view = view(query, Map.of());
 		assertThat(view.decision().unmet()).extracting(Decision.Verdict::question, Decision.Verdict::status)
-			.containsExactlyElementsOf(Stream.of(questions.split(" ")).map((question) -> tuple(question, "consequence")).toList());
+			.containsExactlyElementsOf(
+					Stream.of(questions.split(" ")).map((question) -> tuple(question, "consequence")).toList());
 		int all = view.decision().requirements().size();
-		assertThat(view.decision().score()).isEqualTo("Meets %d of %d requirements", all - questions.split(" ").length, all);
+		assertThat(view.decision().score()).isEqualTo("Meets %d of %d requirements", all - questions.split(" ").length,
+				all);
 		assertThat(view.toString()).doesNotContain("Your limit is", "Your target is", "managed PostgreSQL",
 				"Use Debian", "no installer");
 		assertThat(view.tiles()).noneMatch(ReportView.Tile::missed);
@@ -88,7 +90,7 @@ class SmallestClusterTests {
 		assertThat(plan.shape().nodes().databases()).isEqualTo(3);
 		assertThat(view(query, Map.of()).decision().requirements().toString()).contains("your limit is 5");
 		Decision.Verdict missed = view(query, Map.of("design", "simple")).decision().unmet().get(0);
-assertThat(missed.line() + missed.remedy().inYaml()).contains("Outage, missed", "To meet it");
+		assertThat(missed.line() + missed.remedy().inYaml()).contains("Outage, missed", "To meet it");
 		assertThat(view("hosts=two&etcd=existing&sites=three", Map.of()).decision().unmet().toString())
 			.contains("if your etcd keeps");
 	}

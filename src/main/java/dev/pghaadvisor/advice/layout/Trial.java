@@ -118,8 +118,8 @@ public final class Trial {
 	}
 
 	/**
-	 * Returns whether both clusters miss the user's outage limit, and this one is clearly faster
-	 * or would meet a limit that the other doesn't.
+	 * Returns whether both clusters miss the user's outage limit, and this one is clearly
+	 * faster or would meet a limit that the other doesn't.
 	 */
 	public boolean comesCloserThan(Trial other) {
 		if (!isTooSlow() || !other.isTooSlow() || isLessDurableThan(other)) {

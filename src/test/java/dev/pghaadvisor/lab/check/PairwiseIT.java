@@ -142,7 +142,8 @@ class PairwiseIT {
 
 	static List<Sample> samples() {
 		List<Map<String, String>> sets = Pairwise.of(RuleBook.bundled().questionnaire());
-		List<Sample> pairs = Pairwise.samples(IntStream.range(0, sets.size()).mapToObj((index) -> onAnImage(sets.get(index), index)).toList());
+		List<Sample> pairs = Pairwise
+			.samples(IntStream.range(0, sets.size()).mapToObj((index) -> onAnImage(sets.get(index), index)).toList());
 		List<Sample> samples = new ArrayList<>(Sweep.of(4, pairs));
 		List<Sample> named = new ArrayList<>(List.of(Sample.DEFAULT));
 		named.addAll(Persona.samples());
@@ -159,7 +160,10 @@ class PairwiseIT {
 		return samples;
 	}
 
-	/** The planner can improve on the size that the rules name, but a running cluster keeps it. */
+	/**
+	 * The planner can improve on the size that the rules name, but a running cluster
+	 * keeps it.
+	 */
 	private static Optional<Sample> runningInTheRulesSize(Sample sample) {
 		RuleBook book = RuleBook.bundled();
 		Map<String, String> answers = sample.request().answers();
@@ -167,7 +171,8 @@ class PairwiseIT {
 			.filter((advice) -> advice.design() != null)
 			.map(Shape::of)
 			.filter((shape) -> !shape.id().equals(sample.plan().shape().id()))
-			.map((shape) -> Sample.of(shape.id(), answers, RequestVersion.UNSTATED).with(Map.of(), Built.of(shape).toMap()));
+			.map((shape) -> Sample.of(shape.id(), answers, RequestVersion.UNSTATED)
+				.with(Map.of(), Built.of(shape).toMap()));
 	}
 
 	/**

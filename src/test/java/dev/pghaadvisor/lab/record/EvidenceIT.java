@@ -47,7 +47,8 @@ class EvidenceIT {
 	@ParameterizedTest
 	@MethodSource("clusters")
 	void recordsTheEvidence(RecordedCluster recorded) throws IOException {
-		Download download = Download.of(this.application, recorded.options(), Map.of("design", recorded.plan().shape().design().id()));
+		Download download = Download.of(this.application, recorded.options(),
+				Map.of("design", recorded.plan().shape().design().id()));
 		Stopwatch stopwatch = new Stopwatch(recorded.name());
 		try (Servers servers = stopwatch.part("booting", () -> Servers.boot(recorded.plan()))) {
 			Deployment deployment = new Deployment(servers, download, stopwatch);

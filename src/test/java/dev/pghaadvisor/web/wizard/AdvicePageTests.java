@@ -46,7 +46,9 @@ class AdvicePageTests {
 	@Test
 	void flagsASuggestedChangeThatMissesARequirement() {
 		String address = "/advice?availability=99.99&read-scaling=now&rpo=zero&rto=45s";
-		assertThat(this.mvc.get().uri(address)).bodyText().contains("can list several hosts.</span>").doesNotContainPattern("several hosts[.]</span>.*The requirement");
+		assertThat(this.mvc.get().uri(address)).bodyText()
+			.contains("can list several hosts.</span>")
+			.doesNotContainPattern("several hosts[.]</span>.*The requirement");
 		assertThat(this.mvc.get().uri(address + "&drivers=single-host")).bodyText()
 			.as("behind a load balancer, these answers still get HAProxy")
 			.doesNotContain("run a load balancer.");

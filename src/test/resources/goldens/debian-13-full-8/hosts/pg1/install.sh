@@ -178,7 +178,7 @@ place /usr/local/sbin/pg-ha-switchover root root 755 '' ''
 [ "$*" != files ] || exit 0
 
 # Don't start or reload anything with certificates that other hosts would reject.
-pg-ha-certificates || die "nothing was started, because certificates are invalid: see above"
+pg-ha-certificates use || die "nothing was started, because certificates are invalid: see above"
 
 serve() {
 	said=$(pg-ha-serve "$1")

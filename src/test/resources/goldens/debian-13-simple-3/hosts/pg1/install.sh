@@ -197,7 +197,7 @@ place /etc/systemd/system/keepalived.service.d/pg-ha-order.conf root root 644 ''
 [ "$*" != files ] || exit 0
 
 # Don't start or reload anything with certificates that other hosts would reject.
-pg-ha-certificates || die "nothing was started, because certificates are invalid: see above"
+pg-ha-certificates use || die "nothing was started, because certificates are invalid: see above"
 
 serve() {
 	said=$(pg-ha-serve "$1")

@@ -49,7 +49,7 @@ secret_sums() (
 describe_secrets() {
 	[ -d "$1/etc" ] || return 0
 	secret_sums "$1/etc"
-	[ ! -e "$1/replaced" ] || sed 's/^/replaced:/' "$1/replaced"
+	[ ! -e "$1/replaced" ] || cat "$1/replaced"
 	for name in host etcd; do certificates_in "$1/etc/pg-ha/tls/$name.pem" | sed "s/^/$name.pem:/"; done
 }
 
@@ -83,6 +83,16 @@ stays_trusted() (
 	verifies "$work/common" "$installed" || ! verifies "/etc/pg-ha/tls/$1.crt" "$installed"
 )
 
+# A CA might have been dropped because its key was stolen.
+revives_a_ca() {
+	for sum in $(echo "$offered" | sed -n 's/^leaving://p'); do
+		for name in ca etcd-ca; do
+			if offers "$name.pem:$sum" && [ -s /etc/pg-ha/tls/$name.crt ] && ! secret_sums /etc | grep -qF "$sum"; then return 0; fi
+		done
+	done
+	return 1
+}
+
 # check_secrets DESCRIPTION: this host only gives up a secret that the folder has in secrets/replaced.
 check_secrets() {
 	offered=$(echo "$1" | tr ' ' '\n') foreign=
@@ -93,6 +103,8 @@ check_secrets() {
 	done | uniq | paste -sd ' ')
 	if [ -n "$foreign" ]; then
 		complain "this host's cluster has other values for $foreign. Restore secrets/ from the folder that last changed the cluster, and run sh prepare.sh. In a newly unpacked zip, run sh prepare.sh --from OLD_DIR. For other cases, see 'If a host refuses' in SECRETS.md"
+	elif revives_a_ca; then
+		complain "this host has dropped a CA that this folder still has as secrets/*.old.pem: see 'If a host refuses' in SECRETS.md"
 	elif ! stays_trusted ca host || ! stays_trusted etcd-ca etcd; then
 		complain "these certificates skip a step in replacing the CAs, so the hosts would reject each other: see 'If a host refuses' in SECRETS.md"
 	fi

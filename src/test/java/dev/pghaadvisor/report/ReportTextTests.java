@@ -20,6 +20,7 @@ class ReportTextTests {
 			criticality=business | A restore takes about twice as long | Either
 			criticality=business | You can lose committed transactions | your target is
 			criticality=business | assumed repair time. About 16 in 100 years | earlier files
+			criticality=internal&rpo=minutes | a bulk write can stall | Use a synchronous replica
 			availability=best-effort | assumed repair time | 100 years
 			availability=99.99 | doesn't count that wait | article
 			hosts=two | The witness also keeps the backups | No backups

@@ -134,15 +134,18 @@ public final class Offers {
 	}
 
 	private void add(Object part, Offer offer) {
-		if (this.byPart.values().stream().noneMatch((earlier) -> overlap(earlier, offer) || isVariant(offer, earlier))) {
-this.byPart.put(part, offer);
-}
-}
+		if (this.byPart.values()
+			.stream()
+			.noneMatch((earlier) -> overlap(earlier, offer) || isVariant(offer, earlier))) {
+			this.byPart.put(part, offer);
+		}
+	}
 
-/** A risk needs no offer that answers the same question at much the same price. */
-private boolean isVariant(Offer offer, Offer earlier) {
-return offer.kind() == Offer.Kind.WITHOUT_RISK && !Collections.disjoint(offer.costs(), earlier.costs()) && change(offer).keySet().equals(change(earlier).keySet());
-}
+	/** A risk needs no offer that answers the same question at much the same price. */
+	private boolean isVariant(Offer offer, Offer earlier) {
+		return offer.kind() == Offer.Kind.WITHOUT_RISK && !Collections.disjoint(offer.costs(), earlier.costs())
+				&& change(offer).keySet().equals(change(earlier).keySet());
+	}
 
 	private boolean overlap(Offer one, Offer other) {
 		if (one.action().isEmpty()) {

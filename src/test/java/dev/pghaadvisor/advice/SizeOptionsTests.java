@@ -37,7 +37,8 @@ class SizeOptionsTests {
 				// on all three hosts. Only sizes of different designs can tie.
 				assertThat(sizeOption.shape().nodes().hosts() > before.shape().nodes().hosts()
 						|| sizeOption.shape().services() > before.shape().services()
-|| sizeOption.shape().services() == before.shape().services() && sizeOption.shape().design() != before.shape().design())
+						|| sizeOption.shape().services() == before.shape().services()
+								&& sizeOption.shape().design() != before.shape().design())
 					.as(recommendation.given().toString())
 					.isTrue();
 			}

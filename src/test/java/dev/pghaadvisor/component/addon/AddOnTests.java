@@ -81,7 +81,7 @@ class AddOnTests {
 	/** nftables rejects a set whose intervals overlap. */
 	@Test
 	void aMonitoringSubnetInsideTheProbeSubnetIsListedOnce() {
-		ClusterPlan plan = Persona.WIKI.plan(Map.of("network", "aws"), Map.of());
+		ClusterPlan plan = Persona.WIKI.plan(Map.of("network", "aws"), Map.of("design", "simple"));
 
 		assertThat(file(plan, "hosts/pg1/etc/pg-ha/firewall.nft")).contains("{ 192.0.2.0/24 } tcp dport 8008");
 	}

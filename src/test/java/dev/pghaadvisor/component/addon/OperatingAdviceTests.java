@@ -67,7 +67,8 @@ class OperatingAdviceTests {
 
 	@Test
 	void hetznersLoadBalancerIsPrivateBeforeItGetsAService() {
-		assertThat(file(wiki("network", "other-cloud"), "INSTALL.md")).containsSubsequence("disable-public-interface",
+		ClusterPlan plan = Persona.WIKI.plan(Map.of("network", "other-cloud"), Map.of("design", "simple"));
+assertThat(file(plan, "INSTALL.md")).containsSubsequence("disable-public-interface",
 				"--use-private-ip", "add-service", "--health-check-timeout 2s", "--health-check-http-tls");
 	}
 

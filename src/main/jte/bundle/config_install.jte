@@ -18,6 +18,10 @@
 #   sh install.sh restart replica early      does the same, but accepts that lower limits need another restart
 #   sh install.sh restart leader MEMBER...   restarts the leader if it needs it, once those members stream
 #   sh install.sh list                       lists the members
+#
+# SECRETS.md has the steps around these commands.
+#   sh install.sh certificates               replaces the certificates, restarts etcd and reloads the other services
+#   sh install.sh export                     copies this host's secrets to exported-secrets/
 set -eu
 umask 022
 PATH=$PATH:/usr/sbin:/sbin
@@ -153,10 +157,13 @@ ${cluster.byHost("config_finish")}
 ### Change a running cluster
 
 @template.bundle.config_change(cluster = cluster)
+### Protect the secrets
+
+@template.bundle.config_secrets(cluster = cluster)
 ### Start here
 
 case $* in
-"" | finish | files | check | "check "* | "apply "* | "set {"* | "restart replica" | "restart leader "* | list) ;;
+"" | finish | files | check | "check "* | "apply "* | "set {"* | "restart replica" | "restart leader "* | list | certificates | export) ;;
 recheck | "recheck "* | wait | "restart replica early") ;;
 *) fail "usage: sh install.sh [finish | files]. The top of the script lists the commands for a change" ;;
 esac
@@ -167,6 +174,7 @@ folder=./$host
 [ -d "$folder/etc" ] || [ ! -d "hosts/$host" ] || folder=hosts/$host
 verb=@raw${1:-}@endraw
 [ $# -eq 0 ] || shift
+case $verb in "" | files | check | recheck | apply | certificates) refuse_other_secrets ;; esac
 
 case $verb in
 "")
@@ -216,6 +224,12 @@ apply)
 	apply "$@"
 	echo "$host has applied $*"
 	;;
+certificates)
+	each_file require
+	install_certificates
+	echo "$host uses the certificates in $folder"
+	;;
+export) export_secrets ;;
 set) printf %s "$1" | ctl edit-config --quiet --force --apply - ;;
 wait) await patroni role ;;
 restart) restart "$@" ;;

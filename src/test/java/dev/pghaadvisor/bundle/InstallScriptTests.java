@@ -24,6 +24,7 @@ class InstallScriptTests {
 			ip() { echo '2: eth0 inet 192.0.2.11/24'; }
 			update() { :; }
 			each_file() { :; }
+			refuse_other_secrets() { :; }
 			ctl() { echo "$1"; }
 			query() { :; }
 			await() { shift; said=$("$@"); }

@@ -99,7 +99,7 @@ replace_passphrase() {
 	on "$repository" "$(printed SECRETS.md '^cd /var/lib/pgbackrest')"
 	follow 'Replace the backup passphrase'
 	install_repository
-	says 'full backup' on "$any" 'runuser -u postgres -- pgbackrest info'
+	says 'full backup' on "$any" 'runuser -u postgres -- pgbackrest --stanza=main info'
 	on "$repository" 'cat /etc/pgbackrest/conf.d/secrets.conf' | grep -qFf secrets/backup-passphrase
 	echo '= a new repository with another passphrase: backed up'
 }

@@ -68,8 +68,8 @@ class OperatingAdviceTests {
 	@Test
 	void hetznersLoadBalancerIsPrivateBeforeItGetsAService() {
 		ClusterPlan plan = Persona.WIKI.plan(Map.of("network", "other-cloud"), Map.of("design", "simple"));
-assertThat(file(plan, "INSTALL.md")).containsSubsequence("disable-public-interface",
-				"--use-private-ip", "add-service", "--health-check-timeout 2s", "--health-check-http-tls");
+		assertThat(file(plan, "INSTALL.md")).containsSubsequence("disable-public-interface", "--use-private-ip",
+				"add-service", "--health-check-timeout 2s", "--health-check-http-tls");
 	}
 
 	private static ClusterPlan wiki(String question, String answer) {

@@ -47,3 +47,12 @@ configs-rhel 2027-01-01T03:53:06Z 00-set-up:
 growing 2027-01-01T06:45:12Z 01-own-settings:
   cause: The script asked the superuser for lock_timeout, but the superuser is exempt from the applications' timeouts.
   fixed: "adaea4d6"
+secrets-script 2027-01-02T11:09:50Z SuiteIT:
+  cause: The suite's answers.yaml had no answers, so no host was booted.
+  fixed: "d2a59f09"
+idle 2027-01-02T11:10:20Z SuiteIT:
+  cause: The suite's answers.yaml had no answers, so no host was booted.
+  fixed: "d2a59f09"
+secrets-script 2027-01-02T11:27:11Z 04-new-passphrase:
+  cause: The script listed the new backups without naming the stanza, which the backup host refuses.
+  fixed: "e957f2c0"

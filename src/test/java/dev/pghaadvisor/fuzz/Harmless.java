@@ -38,7 +38,7 @@ final class Harmless {
 		.compile("(https://advisor\\.example\\.org)?/(?![/\\\\])[A-Za-z0-9._~%!$&'()*+,;=:@/?#-]*");
 
 	private static final Pattern ENTRY = Pattern
-		.compile("[A-Za-z0-9][A-Za-z0-9._-]*-(simple|full)(/[A-Za-z0-9_][A-Za-z0-9._-]*|/[.]gitignore)+");
+		.compile("[A-Za-z0-9][A-Za-z0-9._-]*-(simple|full)(/[A-Za-z0-9_][A-Za-z0-9._-]*|/[.]git(ignore|attributes))+");
 
 	private Harmless() {
 	}

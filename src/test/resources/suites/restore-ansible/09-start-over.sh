@@ -19,7 +19,7 @@ within 120 leads "$a"
 on "$a" "runuser -u postgres -- /usr/lib/postgresql/*/bin/pg_ctl stop -D $data"
 on "$a" "printf '%s\n' main 'Yes I am aware' | hactl remove main"
 on "$a" 'systemctl start patroni'
-within 120 on "$a" 'pg-ha-cluster leader'
+within 120 leads "$a"
 for host in "$b" "$c"; do on "$host" 'systemctl start patroni'; done
 cast
 [ "$(superuser "$b" "$ROWS")" = "$wanted" ]

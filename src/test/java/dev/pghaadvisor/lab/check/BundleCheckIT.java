@@ -48,7 +48,7 @@ class BundleCheckIT {
 	/** Path patterns for documentation files. */
 	private static final List<String> PROSE = List.of(
 			"(README|INSTALL|CONNECT|OPERATIONS|TROUBLESHOOTING|UPGRADE)[.]md", "report[.]md", "report[.]html",
-			"[.]gitignore");
+			"[.]git(ignore|attributes)");
 
 	/**
 	 * The full design on every platform, or on the first in a sample. This design

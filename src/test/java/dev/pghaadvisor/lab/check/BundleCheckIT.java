@@ -47,7 +47,7 @@ class BundleCheckIT {
 
 	/** Path patterns for documentation files. */
 	private static final List<String> PROSE = List.of(
-			"(README|INSTALL|CONNECT|OPERATIONS|TROUBLESHOOTING|UPGRADE)[.]md", "report[.]md", "report[.]html",
+			"(README|INSTALL|CONNECT|OPERATIONS|SECRETS|TROUBLESHOOTING|UPGRADE)[.]md", "report[.]md", "report[.]html",
 			"[.]git(ignore|attributes)");
 
 	/**

@@ -223,7 +223,7 @@ enum Check {
 			""", "create_main_cluster = true\n"),
 
 	PLAYBOOK(
-			"(site|status|switchover|import|promote|reshape|replace|verify|drill|renew|rotate|restore|cancel-restore|recover|rehearse|update|upgrade|rollback)\\.yml",
+			"(site|status|switchover|import|promote|reshape|replace|verify|drill|renew|rotate|fetch-secrets|restore|cancel-restore|recover|rehearse|update|upgrade|rollback)\\.yml",
 			"""
 					cd "$(dirname "$1")"
 					complaints=$(ansible-playbook --syntax-check "$@" 2>&1 >/dev/null) || { echo "$complaints"; exit 1; }

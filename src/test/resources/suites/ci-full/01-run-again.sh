@@ -1,4 +1,4 @@
 play site.yml | tee ~/again
 not grep 'changed=[1-9]' ~/again
-[ "$(wc -l <~/again)" -lt 60 ]
+[ "$(grep -vc 'still running' ~/again)" -lt 60 ]
 within 60 says 'would survive' play status.yml

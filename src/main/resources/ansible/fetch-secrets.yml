@@ -32,7 +32,7 @@
       ansible.builtin.command:
         argv: "{{ ['sh', '-c', 'openssl base64 -d | tar -xzof - \"$@\"', 'save'] + pg_ha_paths }}"
         chdir: "{{ root_of_files }}"
-        stdin: "{{ pg_ha_secrets.stdout }}"
+        stdin: "{{ pg_ha_secrets.stdout | string }}"
       vars:
         ansible_become: false
       delegate_to: localhost

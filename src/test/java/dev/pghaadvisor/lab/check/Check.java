@@ -186,7 +186,7 @@ enum Check {
 					""",
 			"restapi:\n  listen: nowhere\n"),
 
-	SHELL(".*/(install|preflight)\\.sh|(prepare|install)\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:pooler|gate|admission|site|switchover|divergence|strict|import|cluster|logins|extensions|roles|backup|restore|upgrade))[^.]*(\\.sh)?",
+	SHELL(".*/(install|preflight)\\.sh|(prepare|install)\\.sh|hosts/.*/(sbin|keepalived|patroni)/(?!pg-ha-(?:pooler|gate|admission|site|switchover|divergence|strict|import|cluster|logins|extensions|roles|backup|restore|upgrade)$)[^.]*(\\.sh)?",
 			"""
 					dash -n "$1"
 					busybox sh -n "$1"

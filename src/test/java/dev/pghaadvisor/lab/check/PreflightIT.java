@@ -124,7 +124,7 @@ class PreflightIT {
 		host.script("""
 				sed -i 's,/24 on,/25 on,' /etc/pg-ha/claim
 				ip address add 192.0.2.100/25 dev eth0
-				printf '#!/bin/sh\necho active\n' >/usr/local/bin/systemctl; chmod 755 /usr/local/bin/systemctl
+				printf '#!/bin/sh\n[ "$1" = -q ] || echo active\n' >/usr/local/bin/systemctl; chmod 755 /usr/local/bin/systemctl
 				""").run().orThrow();
 		Output output = preflight();
 		host.script("rm /usr/local/bin/systemctl; ip address del 192.0.2.100/25 dev eth0").run().orThrow();

@@ -121,11 +121,14 @@ class PreflightIT {
 	@Test
 	void theVipsHostPassesAfterItsSubnetHasGrown() {
 		preflight().orThrow();
-		host.script("""
-				sed -i 's,/24 on,/25 on,' /etc/pg-ha/claim
-				ip address add 192.0.2.100/25 dev eth0
-				printf '#!/bin/sh\n[ "$1" = -q ] || echo active\n' >/usr/local/bin/systemctl; chmod 755 /usr/local/bin/systemctl
-				""").run().orThrow();
+		host.script(
+				"""
+						sed -i 's,/24 on,/25 on,' /etc/pg-ha/claim
+						ip address add 192.0.2.100/25 dev eth0
+						printf '#!/bin/sh\n[ "$1" = -q ] || echo active\n' >/usr/local/bin/systemctl; chmod 755 /usr/local/bin/systemctl
+						""")
+			.run()
+			.orThrow();
 		Output output = preflight();
 		host.script("rm /usr/local/bin/systemctl; ip address del 192.0.2.100/25 dev eth0").run().orThrow();
 		assertThat(output.orThrow()).isEmpty();

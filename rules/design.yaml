@@ -1,6 +1,6 @@
 # These rules use the require, suffice, favour, failover and block effects to choose the design.
 # Weights are estimates. The lead of the deciding rule opens the verdict. Each reason appears in "Why this design", under
-# the topic of its first condition.
+# the topic of its first condition. For the deciding rule, the message row.decides.<id> replaces it, if there is one.
 # --- only the full design meets the requirement ---
 - id: reads-need-a-read-pool
   when: { read-scaling: [now], network: [same-l2, openstack], load-balancer: [none, unknown], drivers: [single-host, unknown] }
@@ -104,13 +104,13 @@
   when: { failover-errors: [tolerated] }
   then: { favour: { design: simple, weight: 2 } }
   lead: Your users can try again after a failover, so fewer parts matter most.
-  because: You can tolerate errors during a failover, so clients can connect straight to the leader.
+  because: You can tolerate errors during a failover, so a proxy matters less.
   sources: [article]
 - id: planned-reads-favour-full
   when: { read-scaling: [planned] }
   then: { favour: { design: full, weight: 2 } }
   lead: You expect to read from replicas within a year.
-  because: HAProxy has a port for the reads that you plan.
+  because: The reads that you plan are easier to route with HAProxy.
   sources: [article]
 - id: planned-reads-need-a-read-port
   when: { read-scaling: [planned], network: [same-l2, openstack], load-balancer: [none, unknown], drivers: [single-host, unknown] }

@@ -370,12 +370,12 @@
 # --- suggestions to consider first, shown next to the verdict ---
 - id: one-server-may-do
   when: { failover: [automatic], design: [simple, full], criticality: [internal, business], availability: [best-effort], team: [generalist, dba-on-call], rpo: [seconds, minutes], rto: [hour, 60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
-  then: { suggest: { message: "You might not need a cluster.", change: "One server with tested backups and automatic VM restarts is much easier to maintain. Answer “One” for the number of hosts to get its files, or “Two” if a restore would take too long.", fix: { hosts: one } } }
+  then: { suggest: { message: "You might not need a cluster.", change: "One server with tested backups and automatic VM restarts is much easier to maintain. Add a standby server if a restore would take too long.", fix: { hosts: one } } }
   because: You have no availability target. Automatic failover saves minutes, but the extra services can cause outages too.
   sources: [postgresql-warm-standby, judgement]
 - id: one-server-may-do-without-staff
   when: { failover: [automatic], design: [simple], criticality: [internal], availability: [best-effort, "99.9"], team: [none], rpo: [seconds, minutes], rto: [hour, 60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
-  then: { suggest: { message: "You might not need a cluster.", change: "One server with tested backups and automatic VM restarts is much easier to maintain. Answer “One” for the number of hosts to get its files, or “Two” if a restore would take too long.", fix: { hosts: one } } }
+  then: { suggest: { message: "You might not need a cluster.", change: "One server with tested backups and automatic VM restarts is much easier to maintain. Add a standby server if a restore would take too long.", fix: { hosts: one } } }
   because: An hour of downtime costs you little, and no one is available to maintain a cluster.
   sources: [postgresql-warm-standby, judgement]
 - id: two-servers-need-a-witness
@@ -491,7 +491,7 @@
   sources: [judgement]
 - id: one-zone-is-one-failure
   when: { failover: [automatic], network: [aws, azure, gcp], sites: [one] }
-  then: { suggest: { message: "Put each database host in its own zone.", change: "Then answer “Three” for the number of sites.", fix: { sites: three } } }
+  then: { suggest: { message: "Put each database host in its own zone.", change: "A cluster in three zones survives the loss of one.", fix: { sites: three } } }
   because: If all hosts are in one zone, a zone outage takes them all down.
   sources: [judgement]
 - id: each-region-has-zones

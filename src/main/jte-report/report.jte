@@ -50,7 +50,7 @@ All names and addresses in this report are examples.${"\n"}
 @template.notices(title = "Main risks", offers = offers, notices = java.util.stream.Stream.concat(brief.urgent().stream(), brief.mainRisks().stream()).toList())
 @if(!view.single())
 
-## With and without HAProxy
+## ${view.sides().size() > 1 ? "With and without HAProxy" : "How this design behaves"}
 
 | |@for(var side : view.sides()) ${text(side.title())}${side.recommended() ? chosen(view) : ""} |@endfor${"\n"}| --- |${" --- |".repeat(view.sides().size())}
 @for(var row : view.comparison())

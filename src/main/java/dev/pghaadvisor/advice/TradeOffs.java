@@ -181,12 +181,15 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 		ClusterPlan after = then.trial().sketch();
 		List<Message> costs = new ArrayList<>();
 		List<String> unmet = this.current.unmet();
-		then.trial()
+		List<Message> lost = then.trial()
 			.unmet()
 			.stream()
 			.filter((question) -> !unmet.contains(question)
 					|| then.trial().missed().contains(question) && !this.current.missed().contains(question))
-			.forEach((question) -> costs.add(Message.of("trade.requirement", Message.of("requirement." + question))));
+			.map((question) -> Message.of("requirement." + question)).toList();
+if (!lost.isEmpty()) {
+costs.add((lost.size() == 1) ? Message.of("trade.requirement", lost.get(0)) : Message.of("trade.requirements", Message.quoted(lost)));
+}
 		if (after.shape().single() && !plan().shape().single()) {
 			costs.add(Message.of("trade.failover"));
 		}
@@ -194,7 +197,7 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 			costs.add(Message.of("trade.haproxy"));
 		}
 		int copies = after.shape().nodes().databases();
-		if (copies > 1 && copies < plan().shape().nodes().databases()) {
+		if (copies > 1 && copies < plan().shape().nodes().databases() && !then.warnsOfOneReplica()) {
 			costs.add(Message.of("trade.copies", copies, plan().shape().nodes().databases()));
 		}
 		costs.addAll(waits(then.trial()));
@@ -246,6 +249,11 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 	}
 
 	private record Outcome(Trial trial, List<Finding> warnings) {
+
+boolean warnsOfOneReplica() {
+return this.warnings.stream().anyMatch((one) -> one.rule().startsWith("one-replica-"));
+}
+
 	}
 
 }

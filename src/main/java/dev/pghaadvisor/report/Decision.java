@@ -179,7 +179,7 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	private static List<Message> overOneServer(Assessment cluster) {
 		OutageBound outage = cluster.outage();
 		return (cluster.shape().single() || outage.unbounded()) ? List.of()
-				: List.of(Message.of("decision.over-a-server", outage.typical(), cluster.shape().nodes().databases(),
+				: List.of(Message.of("decision.over-a-repair", outage.typical(), cluster.shape().nodes().databases(),
 						cluster.repairHours()));
 	}
 

@@ -99,7 +99,13 @@ final class DecisionEffects {
 			say("rpo", "replication.undone", String.join(", ", this.plan.unsafeSettings()));
 			return;
 		}
-		say("rpo", "replication." + decision.choice(), mode.nodeCount());
+		// The risks say that strict mode stops writes and costs throughput.
+String key = switch (decision.choice()) {
+case "strict" -> "always";
+case "strict-sync" -> "always-picked";
+default -> decision.choice();
+};
+say("rpo", "replication." + key, mode.nodeCount());
 		if (this.nodes.single()) {
 			return;
 		}
@@ -113,7 +119,7 @@ final class DecisionEffects {
 	}
 
 	private void priceOfStrictMode() {
-		say("rpo", "replication.price");
+		say("rpo", "replication.stall");
 		if (this.plan.shape().addOns().backedUp()) {
 			say("rpo", "replication.restore");
 		}
@@ -147,7 +153,7 @@ final class DecisionEffects {
 	private void ourDefaultMode() {
 		Explanation others = this.recommendation.explanation();
 		Optional<Remedy> asynchronous = others.otherMode("by-need");
-		say("rpo", asynchronous.isPresent() ? "replication.beyond-need" : "replication.our-default");
+		say("rpo", (asynchronous.isPresent() && this.answers.isAsked("rpo")) ? "replication.beyond-need" : "replication.our-default");
 		Optional<Remedy> smaller = (this.nodes.hosts() <= USUAL_HOSTS) ? Optional.empty()
 				: others.smallerWith("replication", "sync").or(() -> others.smallerWith("replication", "by-need"));
 		offer("rpo", smaller.or(() -> asynchronous));
@@ -200,7 +206,8 @@ final class DecisionEffects {
 		boolean separated = false;
 		for (Role role : List.of(Role.ETCD, Role.HAPROXY)) {
 			if (Order.hasOwnHosts(this.nodes, role)) {
-				say(question, "machines.own-" + role.id(), this.nodes.dedicated(role));
+				boolean forSubnet = role == Role.HAPROXY && this.answers.is("network", "routed") && this.plan.shape().entry() == ClientAccess.KEEPALIVED;
+say(question, forSubnet ? "machines.haproxy-subnet" : "machines.own-" + role.id(), this.nodes.dedicated(role));
 				separated = true;
 			}
 		}
@@ -233,16 +240,13 @@ final class DecisionEffects {
 	}
 
 	/**
-	 * Separate layers were asked for, are needed for the network, or go beyond the
+	 * Separate layers were asked for, shorten a failover, or go beyond the
 	 * requirements.
 	 */
 	private void whySeparate(String question, Cause cause) {
 		if (this.answers.is("layers", "separate")) {
 			say("layers", "machines.asked-apart");
 			return;
-		}
-		if (this.answers.is("network", "routed") && this.plan.shape().entry() == ClientAccess.KEEPALIVED) {
-			say("network", "machines.subnet");
 		}
 		Optional<Remedy> fewer = this.recommendation.explanation().fewerMachines();
 		if (fewer.isPresent()) {
@@ -270,14 +274,18 @@ final class DecisionEffects {
 		boolean oneSite = this.answers.is("sites", "one");
 		String key = switch (decision.choice()) {
 			case "none" -> oneSite ? "one" : "unused";
-			case "server" -> oneSite ? "second-server" : "server";
+			case "server" -> oneSite ? "spare-server" : "server";
 			default -> decision.choice();
 		};
 		say("sites", "sites." + key, hosts);
 	}
 
 	private void backups(PlanDecision decision) {
-		say("backups", "backups." + decision.choice());
+		if (this.answers.is("backups", "own") && !this.plan.shape().addOns().backedUp()) {
+// A warning says that these are left to the user.
+return;
+}
+say("backups", "backups." + decision.choice());
 		if (decision.cause() instanceof Cause.ByNeed && this.nodes.single()) {
 			say("backups", "backups.only-copy");
 		}

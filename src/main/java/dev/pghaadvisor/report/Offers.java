@@ -73,10 +73,7 @@ public final class Offers {
 	}
 
 	private static Message titles(List<Verdict> verdicts) {
-		return verdicts.stream()
-			.map((one) -> Message.of("offer.quoted", one.title()))
-			.reduce((first, next) -> Message.of("effect.both", first, next))
-			.orElseThrow();
+		return Message.quoted(verdicts.stream().map(Verdict::title).toList());
 	}
 
 	Offers withFixes(List<Notice> notices) {

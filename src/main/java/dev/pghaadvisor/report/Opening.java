@@ -128,7 +128,7 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 	private static Message fullPrice(ClusterPlan plan, OptionalLong saved) {
 		int machines = plan.shape().nodes().dedicated(Role.HAPROXY)
 				+ OtherSite.of(plan).map((other) -> other.shape().nodes().dedicated(Role.HAPROXY)).orElse(0);
-		String speed = (saved.orElse(1) == 0) ? ".no-faster" : "";
+		String speed = (saved.orElse(1) == 0) ? ".as-long" : "";
 		return (machines == 0) ? Message.of("price.shared" + speed) : Message.of("price.machines" + speed, machines);
 	}
 

@@ -1,9 +1,5 @@
 package dev.pghaadvisor.report;
 
-import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-
 import dev.pghaadvisor.questionnaire.Answer;
 import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.text.Message;
@@ -22,8 +18,7 @@ public record Said(Message words, boolean assumed) {
 
 	static Said of(Answer answer, String otherwise) {
 		String key = "said." + answer.question().id() + "." + answer.option().id();
-		Optional<String> phrase = new Message(key, List.of(), "").in(Locale.ENGLISH);
-		return new Said(phrase.map((english) -> new Message(key, List.of(), english)).orElse(Message.plain(otherwise)),
+		return new Said(Message.find(key).orElse(Message.plain(otherwise)),
 				answer.source() != AnswerSource.GIVEN);
 	}
 

@@ -51,7 +51,8 @@ final class Sides {
 	private static Message whose(DesignForecast forecast) {
 		boolean unsaid = !forecast.leaderFailure().earlierFiles()
 				&& forecast.forecasts().stream().anyMatch((one) -> one.earlierFiles() && !one.runs().isEmpty());
-		return Message.of("outage.whose").then(unsaid ? Message.of("outage.earlier-release") : Message.NONE);
+		boolean measured = forecast.forecasts().stream().anyMatch((one) -> !one.runs().isEmpty());
+return Message.of(measured ? "outage.whose" : "outage.whose-unmeasured").then(unsaid ? Message.of("outage.earlier-release") : Message.NONE);
 	}
 
 	private static List<String> gains(Assessment cluster) {

@@ -43,6 +43,9 @@ final class TopicRows {
 
 	private final DecisionEffects effects;
 
+/** The rule whose lead opens the verdict. */
+private final Optional<Finding> opening;
+
 	private final List<Finding> counted = new ArrayList<>();
 
 	private final List<Finding> overruled = new ArrayList<>();
@@ -52,6 +55,7 @@ final class TopicRows {
 		this.answers = plan.advice().answers();
 		this.arguments = new Arguments(plan.advice());
 		this.effects = new DecisionEffects(recommendation, plan);
+this.opening = this.arguments.deciding().filter((one) -> recommendation.explanation().lead(one).isPresent());
 		List<Finding> fired = new ArrayList<>(this.arguments.all());
 		if (!plan.shape().single()) {
 			fired.addAll(recommendation.explanation().overruled(plan.advice()));
@@ -69,7 +73,7 @@ final class TopicRows {
 		if (!lost.isEmpty() && isFirstOverruled(topic)) {
 			follows.add(Message.of("row.design.overruled." + overruledBy()));
 		}
-		own.forEach((finding) -> follows.add(Arguments.because(finding)));
+		own.forEach((finding) -> follows.add(reason(finding)));
 		this.effects.lines()
 			.stream()
 			.filter((line) -> isIn(topic, line.question()))
@@ -80,7 +84,12 @@ final class TopicRows {
 				this.arguments.deciding().filter(own::contains).isPresent(), offersIn(topic));
 	}
 
-	private List<Finding> in(Section topic, List<Finding> findings) {
+	/** The verdict has given the deciding reason, so its row says what is behind it. */
+private Message reason(Finding finding) {
+return this.opening.filter(finding::equals).flatMap((one) -> Message.find("row.decides." + one.rule())).orElseGet(() -> Arguments.because(finding));
+}
+
+private List<Finding> in(Section topic, List<Finding> findings) {
 		return findings.stream().filter((finding) -> this.arguments.topic(finding) == topic).toList();
 	}
 
@@ -103,9 +112,9 @@ final class TopicRows {
 			return "by-full";
 		}
 		if (!advice.has(Effect.Prevail.class) && this.plan.shape().entry().balanced()) {
-			return "by-balancer";
+			return "behind-balancer";
 		}
-		return this.answers.is("drivers", "multi-host") ? "by-drivers" : "by-simple";
+		return this.answers.is("drivers", "multi-host") ? "with-drivers" : "by-simple";
 	}
 
 	private List<OtherCluster> offersIn(Section topic) {

@@ -102,10 +102,13 @@ class DecisionEffectsTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			criticality=internal&rpo=zero            | 1 | because you allow no data loss | Either
-			criticality=business                     | 1 | more than you asked for        | Either
+			criticality=business&rpo=seconds         | 1 | more than you asked for        | Either
+			criticality=business                     | 1 | That is our default            | Either
+			criticality=business                     | 0 | cost more than running a proxy | Decides for full
+			network=routed                           | 4 | must be in one subnet          | Decides for full
 			criticality=business                     | 1 | pg-ha-strict                   | Either
 			sites=two                                | 3 | gets one standby server        | Either
-			criticality=mission-critical&network=aws | 0 | your load balancer already     | Favours full, overruled
+			criticality=mission-critical&network=aws | 0 | HAProxy behind a load balancer | Favours full, overruled
 			network=aws&rto=45s                      | 1 | without HAProxy                | Decides for full
 			drivers=multi-host                       | 2 | Multi-host drivers             | Decides for simple
 			""")

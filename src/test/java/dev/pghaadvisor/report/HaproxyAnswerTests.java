@@ -89,7 +89,7 @@ class HaproxyAnswerTests {
 	@Test
 	void theAnswerOnlyClaimsASpeedThatTheForecastsShow() {
 		assertThat(view(Map.of(), Map.of()).decision().haproxy().effect().english())
-			.contains("the failover itself is no faster");
+			.contains("the failover takes about as long");
 		assertThat(
 				view(Map.of("network", "aws", "routing", "advanced"), Map.of()).decision().haproxy().effect().english())
 			.containsPattern("shortens a failover by \\d+ s");

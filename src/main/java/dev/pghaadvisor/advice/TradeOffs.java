@@ -186,10 +186,12 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 			.stream()
 			.filter((question) -> !unmet.contains(question)
 					|| then.trial().missed().contains(question) && !this.current.missed().contains(question))
-			.map((question) -> Message.of("requirement." + question)).toList();
-if (!lost.isEmpty()) {
-costs.add((lost.size() == 1) ? Message.of("trade.requirement", lost.get(0)) : Message.of("trade.requirements", Message.quoted(lost)));
-}
+			.map((question) -> Message.of("requirement." + question))
+			.toList();
+		if (!lost.isEmpty()) {
+			costs.add((lost.size() == 1) ? Message.of("trade.requirement", lost.get(0))
+					: Message.of("trade.requirements", Message.quoted(lost)));
+		}
 		if (after.shape().single() && !plan().shape().single()) {
 			costs.add(Message.of("trade.failover"));
 		}
@@ -250,9 +252,9 @@ costs.add((lost.size() == 1) ? Message.of("trade.requirement", lost.get(0)) : Me
 
 	private record Outcome(Trial trial, List<Finding> warnings) {
 
-boolean warnsOfOneReplica() {
-return this.warnings.stream().anyMatch((one) -> one.rule().startsWith("one-replica-"));
-}
+		boolean warnsOfOneReplica() {
+			return this.warnings.stream().anyMatch((one) -> one.rule().startsWith("one-replica-"));
+		}
 
 	}
 

@@ -16,6 +16,8 @@ import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.ConcurrentLruCache;
+
 /** Forecasts the write outage for each scenario. */
 public final class Forecasts {
 
@@ -59,6 +61,10 @@ public final class Forecasts {
 	private static final List<Scenario> DECIDING = Stream.of(Event.values())
 		.flatMap((event) -> Stream.ofNullable(event.scenario()))
 		.toList();
+
+	/** The searches for remedies judge the same few clusters many times. */
+	private static final ConcurrentLruCache<ClusterFacts, List<Forecast>> JUDGED = new ConcurrentLruCache<>(256,
+			(facts) -> of(facts, DECIDING));
 
 	private Forecasts() {
 	}
@@ -132,7 +138,8 @@ public final class Forecasts {
 
 	/** Returns only the forecasts that verdicts and the yearly availability depend on. */
 	public static List<Forecast> deciding(ClusterFacts facts) {
-		return of(facts, DECIDING);
+		// A user's subnets must not outlive the request.
+		return facts.probes().networks().isEmpty() ? JUDGED.get(facts) : of(facts, DECIDING);
 	}
 
 	private static List<Forecast> of(ClusterFacts facts, List<Scenario> scenarios) {

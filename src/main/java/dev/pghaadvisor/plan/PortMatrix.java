@@ -68,8 +68,9 @@ final class PortMatrix {
 	/** A host's open ports, with 0 for a protocol without ports. */
 	static Set<Integer> open(ClusterPlan plan, Host host) {
 		Set<Integer> open = new TreeSet<>();
+		List<Host> others = plan.allHosts().stream().filter((other) -> !other.equals(host)).toList();
 		for (Flow flow : plan.flows()) {
-			if (flow.to().includes(host) && !open.contains(flow.port()) && isUsed(plan, flow.from(), host)) {
+			if (flow.to().includes(host) && !open.contains(flow.port()) && isUsed(plan, flow.from(), others)) {
 				open.add(flow.port());
 			}
 		}
@@ -89,14 +90,16 @@ final class PortMatrix {
 		return local;
 	}
 
-	/** Returns whether a party has members other than this host. */
-	private static boolean isUsed(ClusterPlan plan, Party party, Host host) {
+	/**
+	 * Returns whether a party has members outside the cluster or among the other hosts.
+	 */
+	private static boolean isUsed(ClusterPlan plan, Party party, List<Host> others) {
 		return switch (party) {
 			// Every inventory has an application subnet.
 			case ANYWHERE, APPLICATIONS, MONITORING -> true;
 			case BALANCER -> plan.balancer() != null;
 			case EVERY_HOST, POSTGRESQL, ETCD, HAPROXY, KEEPALIVED, PGBACKREST ->
-				plan.allHosts().stream().anyMatch((other) -> party.includes(other) && !other.equals(host));
+				others.stream().anyMatch(party::includes);
 		};
 	}
 

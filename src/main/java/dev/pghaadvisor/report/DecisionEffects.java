@@ -100,12 +100,12 @@ final class DecisionEffects {
 			return;
 		}
 		// The risks say that strict mode stops writes and costs throughput.
-String key = switch (decision.choice()) {
-case "strict" -> "always";
-case "strict-sync" -> "always-picked";
-default -> decision.choice();
-};
-say("rpo", "replication." + key, mode.nodeCount());
+		String key = switch (decision.choice()) {
+			case "strict" -> "always";
+			case "strict-sync" -> "always-picked";
+			default -> decision.choice();
+		};
+		say("rpo", "replication." + key, mode.nodeCount());
 		if (this.nodes.single()) {
 			return;
 		}
@@ -153,7 +153,8 @@ say("rpo", "replication." + key, mode.nodeCount());
 	private void ourDefaultMode() {
 		Explanation others = this.recommendation.explanation();
 		Optional<Remedy> asynchronous = others.otherMode("by-need");
-		say("rpo", (asynchronous.isPresent() && this.answers.isAsked("rpo")) ? "replication.beyond-need" : "replication.our-default");
+		say("rpo", (asynchronous.isPresent() && this.answers.isAsked("rpo")) ? "replication.beyond-need"
+				: "replication.our-default");
 		Optional<Remedy> smaller = (this.nodes.hosts() <= USUAL_HOSTS) ? Optional.empty()
 				: others.smallerWith("replication", "sync").or(() -> others.smallerWith("replication", "by-need"));
 		offer("rpo", smaller.or(() -> asynchronous));
@@ -206,8 +207,10 @@ say("rpo", "replication." + key, mode.nodeCount());
 		boolean separated = false;
 		for (Role role : List.of(Role.ETCD, Role.HAPROXY)) {
 			if (Order.hasOwnHosts(this.nodes, role)) {
-				boolean forSubnet = role == Role.HAPROXY && this.answers.is("network", "routed") && this.plan.shape().entry() == ClientAccess.KEEPALIVED;
-say(question, forSubnet ? "machines.haproxy-subnet" : "machines.own-" + role.id(), this.nodes.dedicated(role));
+				boolean forSubnet = role == Role.HAPROXY && this.answers.is("network", "routed")
+						&& this.plan.shape().entry() == ClientAccess.KEEPALIVED;
+				say(question, forSubnet ? "machines.haproxy-subnet" : "machines.own-" + role.id(),
+						this.nodes.dedicated(role));
 				separated = true;
 			}
 		}
@@ -240,8 +243,7 @@ say(question, forSubnet ? "machines.haproxy-subnet" : "machines.own-" + role.id(
 	}
 
 	/**
-	 * Separate layers were asked for, shorten a failover, or go beyond the
-	 * requirements.
+	 * Separate layers were asked for, shorten a failover, or go beyond the requirements.
 	 */
 	private void whySeparate(String question, Cause cause) {
 		if (this.answers.is("layers", "separate")) {
@@ -282,10 +284,10 @@ say(question, forSubnet ? "machines.haproxy-subnet" : "machines.own-" + role.id(
 
 	private void backups(PlanDecision decision) {
 		if (this.answers.is("backups", "own") && !this.plan.shape().addOns().backedUp()) {
-// A warning says that these are left to the user.
-return;
-}
-say("backups", "backups." + decision.choice());
+			// A warning says that these are left to the user.
+			return;
+		}
+		say("backups", "backups." + decision.choice());
 		if (decision.cause() instanceof Cause.ByNeed && this.nodes.single()) {
 			say("backups", "backups.only-copy");
 		}

@@ -200,8 +200,8 @@ final class KeyResults {
 		String about = "Data loss if the leader fails";
 		String limit = limit(Shortfalls.allowedLoss(answers), answers, "rpo");
 		if (!loss.possible()) {
-			return new ReportView.Tile("loss", about, Messages.text("tile.zero"), limit + Messages.text("tile.all-commits"),
-					kept);
+			return new ReportView.Tile("loss", about, Messages.text("tile.zero"),
+					limit + Messages.text("tile.all-commits"), kept);
 		}
 		return new ReportView.Tile("loss", about, loss.rare() ? loss.words() : Messages.text("tile.under-a-second"),
 				limit + Messages.text(loss.rare() ? "tile.commits-mostly-wait" : "tile.commits-do-not-wait"), kept,
@@ -245,7 +245,7 @@ final class KeyResults {
 		}
 		boolean minutes = seconds > 60 && seconds % 60 == 0;
 		String kind = (question.equals("rpo") && seconds > 0) ? "tile.allowed-loss." : "tile.allowed.";
-return Messages.text(kind + ((seconds == 0) ? "nothing" : minutes ? "minutes" : "seconds"),
+		return Messages.text(kind + ((seconds == 0) ? "nothing" : minutes ? "minutes" : "seconds"),
 				minutes ? seconds / 60 : seconds) + " ";
 	}
 

@@ -45,7 +45,8 @@ record OneServer(ClusterPlan plan) {
 			case SINCE_OWN_BACKUP -> "It depends on your own backups.";
 			case EVERYTHING -> "The server has the only copy.";
 		};
-		return new ReportView.Tile("loss", "Data loss if the disk is lost", words(loss), (why + " " + limit).strip(), kept);
+		return new ReportView.Tile("loss", "Data loss if the disk is lost", words(loss), (why + " " + limit).strip(),
+				kept);
 	}
 
 	static String words(ServerLoss loss) {

@@ -18,8 +18,7 @@ public record Said(Message words, boolean assumed) {
 
 	static Said of(Answer answer, String otherwise) {
 		String key = "said." + answer.question().id() + "." + answer.option().id();
-		return new Said(Message.find(key).orElse(Message.plain(otherwise)),
-				answer.source() != AnswerSource.GIVEN);
+		return new Said(Message.find(key).orElse(Message.plain(otherwise)), answer.source() != AnswerSource.GIVEN);
 	}
 
 	@Override

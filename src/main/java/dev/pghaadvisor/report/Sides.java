@@ -52,7 +52,8 @@ final class Sides {
 		boolean unsaid = !forecast.leaderFailure().earlierFiles()
 				&& forecast.forecasts().stream().anyMatch((one) -> one.earlierFiles() && !one.runs().isEmpty());
 		boolean measured = forecast.forecasts().stream().anyMatch((one) -> !one.runs().isEmpty());
-return Message.of(measured ? "outage.whose" : "outage.whose-unmeasured").then(unsaid ? Message.of("outage.earlier-release") : Message.NONE);
+		return Message.of(measured ? "outage.whose" : "outage.whose-unmeasured")
+			.then(unsaid ? Message.of("outage.earlier-release") : Message.NONE);
 	}
 
 	private static List<String> gains(Assessment cluster) {

@@ -43,8 +43,8 @@ final class TopicRows {
 
 	private final DecisionEffects effects;
 
-/** The rule whose lead opens the verdict. */
-private final Optional<Finding> opening;
+	/** The rule whose lead opens the verdict. */
+	private final Optional<Finding> opening;
 
 	private final List<Finding> counted = new ArrayList<>();
 
@@ -55,7 +55,7 @@ private final Optional<Finding> opening;
 		this.answers = plan.advice().answers();
 		this.arguments = new Arguments(plan.advice());
 		this.effects = new DecisionEffects(recommendation, plan);
-this.opening = this.arguments.deciding().filter((one) -> recommendation.explanation().lead(one).isPresent());
+		this.opening = this.arguments.deciding().filter((one) -> recommendation.explanation().lead(one).isPresent());
 		List<Finding> fired = new ArrayList<>(this.arguments.all());
 		if (!plan.shape().single()) {
 			fired.addAll(recommendation.explanation().overruled(plan.advice()));
@@ -85,11 +85,13 @@ this.opening = this.arguments.deciding().filter((one) -> recommendation.explanat
 	}
 
 	/** The verdict has given the deciding reason, so its row says what is behind it. */
-private Message reason(Finding finding) {
-return this.opening.filter(finding::equals).flatMap((one) -> Message.find("row.decides." + one.rule())).orElseGet(() -> Arguments.because(finding));
-}
+	private Message reason(Finding finding) {
+		return this.opening.filter(finding::equals)
+			.flatMap((one) -> Message.find("row.decides." + one.rule()))
+			.orElseGet(() -> Arguments.because(finding));
+	}
 
-private List<Finding> in(Section topic, List<Finding> findings) {
+	private List<Finding> in(Section topic, List<Finding> findings) {
 		return findings.stream().filter((finding) -> this.arguments.topic(finding) == topic).toList();
 	}
 

@@ -78,8 +78,12 @@ public record Rule(String id, String file, Map<String, Set<String>> when, Set<De
 	 * suitable.
 	 */
 	boolean fires(Map<String, String> options, @Nullable Design chosen, Failover kind) {
+		return concerns(chosen, kind) && holds(options);
+	}
+
+	boolean concerns(@Nullable Design chosen, Failover kind) {
 		return (this.design.isEmpty() || (chosen != null && this.design.contains(chosen)))
-				&& (this.failover.isEmpty() || this.failover.contains(kind)) && holds(options);
+				&& (this.failover.isEmpty() || this.failover.contains(kind));
 	}
 
 	List<Finding> findings(Answers answers) {

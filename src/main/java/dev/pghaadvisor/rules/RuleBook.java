@@ -32,6 +32,8 @@ public final class RuleBook {
 
 	private final String version;
 
+	private final RuleIndex index;
+
 	private final Judge judge;
 
 	private final Resolver resolver;
@@ -46,6 +48,7 @@ public final class RuleBook {
 		this.situations = situations;
 		this.sources = sources;
 		this.version = version;
+		this.index = new RuleIndex(rules);
 		this.judge = new Judge(rules);
 		this.resolver = new Resolver(declarations, rules);
 		rules.forEach((rule) -> this.traits.putIfAbsent(rule.id(), rule.traits()));
@@ -162,8 +165,8 @@ public final class RuleBook {
 		List<Finding> findings = new ArrayList<>();
 		List<NearMiss> nearMisses = new ArrayList<>();
 		List<Rule> fired = new ArrayList<>();
-		for (Rule rule : this.rules) {
-			if (rule.fires(answers.options(), design, failover)) {
+		for (Rule rule : this.index.holding(answers.options())) {
+			if (rule.concerns(design, failover)) {
 				fired.add(rule);
 				findings.addAll(rule.findings(answers));
 			}

@@ -33,20 +33,22 @@ public record Message(String key, List<Object> arguments, String english) {
 	}
 
 	/** A sentence without arguments, or empty if the key doesn't exist. */
-public static Optional<Message> find(String key) {
-return new Message(key, List.of(), "").in(Locale.ENGLISH).map((english) -> new Message(key, List.of(), english));
-}
+	public static Optional<Message> find(String key) {
+		return new Message(key, List.of(), "").in(Locale.ENGLISH)
+			.map((english) -> new Message(key, List.of(), english));
+	}
 
-/** Lists at least one name, as in “A”, “B” and “C”. */
-public static Message quoted(List<Message> names) {
-Message list = of("offer.quoted", names.get(0));
-for (int next = 1; next < names.size(); next++) {
-list = of((next == names.size() - 1) ? "effect.both" : "offer.listed", list, of("offer.quoted", names.get(next)));
-}
-return list;
-}
+	/** Lists at least one name, as in “A”, “B” and “C”. */
+	public static Message quoted(List<Message> names) {
+		Message list = of("offer.quoted", names.get(0));
+		for (int next = 1; next < names.size(); next++) {
+			list = of((next == names.size() - 1) ? "effect.both" : "offer.listed", list,
+					of("offer.quoted", names.get(next)));
+		}
+		return list;
+	}
 
-/** A sentence without a key, as older reports store it. */
+	/** A sentence without a key, as older reports store it. */
 
 	public static Message plain(String english) {
 		return new Message("", List.of(), english);

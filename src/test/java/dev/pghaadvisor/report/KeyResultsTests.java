@@ -106,9 +106,11 @@ class KeyResultsTests {
 		assertThat(view(Map.of("criticality", "revenue")).alternatives()).isEqualTo(Alternatives.NONE);
 	}
 
-@Test
-void equalLimitsReadDifferentlyForTheOutageAndTheLoss() {
-assertThat(String.join(" ", wishes(Map.of("rto", "minutes", "rpo", "minutes")))).containsOnlyOnce("You allow 5 minutes.").containsOnlyOnce("You can afford to lose 5 minutes.");
-}
+	@Test
+	void equalLimitsReadDifferentlyForTheOutageAndTheLoss() {
+		assertThat(String.join(" ", wishes(Map.of("rto", "minutes", "rpo", "minutes"))))
+			.containsOnlyOnce("You allow 5 minutes.")
+			.containsOnlyOnce("You can afford to lose 5 minutes.");
+	}
 
 }

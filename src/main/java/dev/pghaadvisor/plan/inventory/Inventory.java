@@ -36,7 +36,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 	private static final int COPIED_EVERYWHERE = 51;
 
 	/** An example only depends on its shape, and a search needs each one many times. */
-	private static final ConcurrentLruCache<Shape, Inventory> EXAMPLES = new ConcurrentLruCache<>(64,
+	private static final ConcurrentLruCache<Shape, Inventory> EXAMPLES = new ConcurrentLruCache<>(256,
 			(shape) -> parse(shape, Map.of()));
 
 	/**

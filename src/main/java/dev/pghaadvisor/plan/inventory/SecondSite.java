@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.network.HostName;
@@ -18,6 +19,9 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.StandbySize;
 import dev.pghaadvisor.questionnaire.InputError;
+
+import org.springframework.util.ConcurrentLruCache;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Derives the inventory of a second site or server from the first one.
@@ -37,6 +41,12 @@ final class SecondSite {
 	 */
 	static final InventoryField<Boolean> UNKNOWN = new InventoryField<>("standbyUnknown",
 			FieldType.dependent(Map.of(), (value) -> value), (reader) -> null);
+
+	/** A search needs the same example hosts many times. */
+	private static final ConcurrentLruCache<Shape, List<HostEntry>> EXAMPLES = new ConcurrentLruCache<>(64,
+			(shape) -> List.copyOf(examples(shape, !shape.nodes().single())));
+
+	private static final Supplier<Vip> EXAMPLE_VIP = SingletonSupplier.of(SecondSite::exampleVip);
 
 	private SecondSite() {
 	}
@@ -68,11 +78,11 @@ final class SecondSite {
 			return Optional.empty();
 		}
 		Nodes usual = size.beside(shape.nodes());
-		List<HostEntry> all = given.isEmpty() ? examples(shape.forStandby(usual), !usual.single())
+		List<HostEntry> all = given.isEmpty() ? EXAMPLES.get(shape.forStandby(usual))
 				: StandbyHosts.withRoles(shape, given);
 		List<HostEntry> hosts = all.stream().filter((host) -> !isBackup(host)).toList();
 		Shape second = shape.forStandby(new Nodes(StandbyHosts.roles(shape, hosts)));
-		Vip vip = inventory.find(InventoryFields.STANDBY_VIP).orElseGet(SecondSite::exampleVip);
+		Vip vip = inventory.find(InventoryFields.STANDBY_VIP).orElseGet(EXAMPLE_VIP);
 		Map<InventoryField<?>, Object> values = new HashMap<>(inventory.values());
 		values.put(InventoryFields.HOSTS, hosts);
 		values.put(InventoryFields.STANDBY_HOSTS, all(inventory));

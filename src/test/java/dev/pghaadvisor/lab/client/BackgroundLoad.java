@@ -14,9 +14,9 @@ import dev.pghaadvisor.support.Command;
  */
 public final class BackgroundLoad implements AutoCloseable {
 
-	public static final Size BUSY_DATABASE = new Size(20, 8, 100);
-
-	/** Leaves the processors enough room, so that they don't blur a comparison. */
+	/**
+	 * Leaves two processors enough room, so that an outage doesn't measure the machine.
+	 */
 	public static final Size LIGHT = new Size(3, 2, 10);
 
 	/** pgbench never reconnects, so it is restarted after each failure. */

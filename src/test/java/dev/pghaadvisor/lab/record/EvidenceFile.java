@@ -103,7 +103,7 @@ record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, St
 
 	private boolean isLike(Evidence before) {
 		return before.bundleSha256().equals(this.fingerprint) && before.model().equals(Forecasts.MODEL)
-				&& before.versions().equals(this.versions);
+				&& before.versions().equals(this.versions) && before.load().equals(BackgroundLoad.LIGHT.words());
 	}
 
 	private Evidence evidence(Map<String, Evidence.Drill> known, Recording recording) {
@@ -120,8 +120,8 @@ record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, St
 		}
 		return new Evidence(this.plan.shape().platform().id(), this.plan.shape().design().id(),
 				this.plan.shape().size(), this.plan.shape().entry().id(), this.plan.shape().placement().id(),
-				this.options, this.altered, BackgroundLoad.BUSY_DATABASE.words(), this.versions,
-				LocalDate.now(ZoneOffset.UTC), Forecasts.MODEL, this.fingerprint, Timers.of(this.plan), drills);
+				this.options, this.altered, BackgroundLoad.LIGHT.words(), this.versions, LocalDate.now(ZoneOffset.UTC),
+				Forecasts.MODEL, this.fingerprint, Timers.of(this.plan), drills);
 	}
 
 	private static Evidence.Drill drill(Forecast forecast, int repeated, List<DrillRun> runs,

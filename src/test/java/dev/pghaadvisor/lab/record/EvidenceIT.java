@@ -57,7 +57,7 @@ class EvidenceIT {
 			deployment.install();
 			deployment.verify();
 			try (Stage stage = Stage.set(servers, recorded.plan(), deployment.applicationPassword())) {
-				stage.keepBusy(BackgroundLoad.BUSY_DATABASE);
+				stage.keepBusy(BackgroundLoad.LIGHT);
 				EvidenceFile file = new EvidenceFile(EvidenceFolders.fileOf(recorded), recorded.plan(),
 						recorded.options(), recorded.altered(), Components.fingerprint(recorded.plan()),
 						stage.cluster().versions());

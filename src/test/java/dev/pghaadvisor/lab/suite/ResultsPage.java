@@ -3,13 +3,13 @@ package dev.pghaadvisor.lab.suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Fills the template of src/test/resources/records/results.md with the recorded runs. */
 record ResultsPage(List<Suite> suites, List<Run> runs, Map<String, Failure.Excuse> excuses) {
@@ -73,8 +73,15 @@ record ResultsPage(List<Suite> suites, List<Run> runs, Map<String, Failure.Excus
 	}
 
 	private static String setup(Run run) {
-		return Stream.concat(Stream.of(run.started().split("T")[0]), run.versions().stream())
-			.collect(Collectors.joining(", ", "- " + run.commit() + ": ", "\n"));
+		List<String> facts = new ArrayList<>(List.of(run.started().split("T")[0]));
+		if (!run.release().isEmpty()) {
+			facts.add("for release " + run.release());
+		}
+		if (run.seconds() != null) {
+			facts.add("took %d min %d s".formatted(run.seconds() / 60, run.seconds() % 60));
+		}
+		facts.addAll(run.versions());
+		return "- " + run.commit() + ": " + String.join(", ", facts) + "\n";
 	}
 
 }

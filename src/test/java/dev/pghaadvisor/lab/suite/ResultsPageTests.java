@@ -103,7 +103,8 @@ class ResultsPageTests {
 	@Test
 	void aStepWithoutARunIsNotShownAsPassed() throws IOException {
 		assertThat(page(null, run("aaaaaaaa", 1, true))).contains("| 01-restore | passed at aaaaaaaa | gap: 1 s |",
-				"| 02-verify | not recorded |", "- aaaaaaaa: 2030-01-01, patroni 4");
+				"| 02-verify | not recorded |",
+				"- aaaaaaaa: 2030-01-01, for release 2030.1, took 2 min 5 s, patroni 4");
 	}
 
 	@Test
@@ -132,7 +133,7 @@ class ResultsPageTests {
 	}
 
 	private static Run run(String commit, int day, boolean passed) {
-		return new Run("demo", commit, "2030-01-0" + day + "T00:00:00Z", List.of("patroni 4"),
+		return new Run("demo", "2030.1", commit, "2030-01-0" + day + "T00:00:00Z", 125L, List.of("patroni 4"),
 				List.of(new Run.Step("01-restore", passed, List.of("gap: " + day + " s"))));
 	}
 

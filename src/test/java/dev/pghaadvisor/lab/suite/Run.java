@@ -6,16 +6,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * One run of a suite, which is one line in {@code runs.jsonl}.
  *
+ * @param release the release that was being prepared, or empty before releases had names
  * @param commit the commit that was tested
  * @param started the time in UTC
+ * @param seconds the duration, which older runs lack
  * @param steps the steps that ran
  */
-record Run(String suite, String commit, String started, List<String> versions, List<Step> steps) {
+record Run(String suite, String release, String commit, String started, @Nullable Long seconds, List<String> versions,
+		List<Step> steps) {
 
 	static final Path RECORDS = Path.of("src/test/resources/records/runs.jsonl");
 

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.lab.suite;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 import dev.pghaadvisor.lab.LabOption;
+import dev.pghaadvisor.text.Release;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.reporting.ReportEntry;
@@ -63,9 +65,10 @@ public final class RunRecorder implements TestExecutionListener {
 	public void testPlanExecutionFinished(TestPlan plan) {
 		if (LabOption.COMMIT.given() && !this.passed.isEmpty()) {
 			String suite = LabOption.SUITE.value();
-			JsonMapper.shared()
-				.writeValue(Path.of("target/lab", suite, "run.json"), new Run(suite, LabOption.COMMIT.value(),
-						this.started.toString(), List.copyOf(VERSIONS), steps()));
+			long seconds = Duration.between(this.started, Instant.now()).toSeconds();
+			Run run = new Run(suite, Release.NAME, LabOption.COMMIT.value(), this.started.toString(), seconds,
+					List.copyOf(VERSIONS), steps());
+			JsonMapper.shared().writeValue(Path.of("target/lab", suite, "run.json"), run);
 		}
 	}
 

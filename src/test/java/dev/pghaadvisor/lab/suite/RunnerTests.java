@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -45,9 +46,11 @@ class RunnerTests {
 		Files.copy(Path.of(".ci/lab"), Files.createDirectory(this.folder.resolve(".ci")).resolve("lab"));
 		shell("""
 				chmod +x mvn .ci/lab; echo target >.gitignore; git init -q
+				printf '\\t<version>2030.2</version>' >pom.xml; echo 'echo $ADVISOR_SWEEPS sweeps' >.ci/run
 				mkdir -p src/test/resources; cd src/test/resources; mkdir -p records suites/one suites/two
 				echo '# A suite.' | tee suites/one/answers.yaml >suites/two/answers.yaml
 				echo 'play tool PlayIT ? A tool.' >suites/java.txt; : >records/runs.jsonl
+				printf '%s 01\\n' one two >suites/release.txt
 				git add -A; git -c user.name=test -c user.email=test@example.org -c commit.gpgsign=false commit -qm start
 				""")
 			.orThrow();
@@ -81,12 +84,32 @@ class RunnerTests {
 	}
 
 	@Test
+	void aReleaseOnlyRunsWhatItHasNotPassedAndThenTheSweeps() throws IOException {
+		Files.write(this.folder.resolve(Run.RECORDS),
+				List.of(result("one", "2030.2", true), result("two", "2030.1", true)));
+		assertThat(shell(".ci/lab --release").orThrow()).contains("ran two", "whole sweeps").doesNotContain("ran one");
+		assertThat(this.folder.resolve(Run.RECORDS)).content().contains("-Dlab.only=01");
+		Files.write(this.folder.resolve(Run.RECORDS),
+				List.of(result("one", "2030.2", true), result("one", "2030.2", false)));
+		Output failed = shell("FAIL=one .ci/lab --release");
+		assertThat(failed.text()).contains("ran one", "ran two").doesNotContain("whole sweeps");
+		assertThat(failed.exit()).isOne();
+	}
+
+	private static String result(String suite, String release, boolean passed) {
+		return JsonMapper.shared()
+			.writeValueAsString(new Run(suite, release, "aaaaaaaa", "2030-01-01T00:00:00Z", 1L, List.of(),
+					List.of(new Run.Step("01-restore", passed, List.of()))));
+	}
+
+	@Test
 	void aSuiteThatRanNothingFails() {
 		assertThat(shell("SKIP=one .ci/lab one").exit()).isOne();
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "one tow", "--ansibel 2.14", "one --ansible", "--ansible one", "play", "--only 01" })
+	@ValueSource(strings = { "one tow", "--ansibel 2.14", "one --ansible", "--ansible one", "play", "--only 01",
+			"--release one" })
 	void refusesMistakesBeforeItBuilds(String arguments) {
 		Output refused = shell(".ci/lab " + arguments);
 		assertThat(refused.exit()).isEqualTo(2);

@@ -108,7 +108,7 @@ def main() -> None:
     parser.add_argument("--requests", type=int, default=50, help="ordinary and hard requests of each kind")
     parser.add_argument("--warm-up", type=int, default=20, help="requests of each kind before those")
     parser.add_argument("--port", type=int, default=18098, help="the first of one port for each jar")
-    parser.add_argument("--publish", type=Path, help="a Markdown page whose table of results is replaced")
+    parser.add_argument("--publish", type=Path, help="a Markdown page whose table gets the last jar's results")
     options = parser.parse_args()
     samples: Samples = defaultdict(lambda: defaultdict(list))
     starts(options.jars, options.starts, options.port, samples)
@@ -117,7 +117,7 @@ def main() -> None:
     results = "".join(f"{row}\n" for row in table(options.jars, samples))
     print(results, end="")
     if options.publish:
-        headline = "".join(row for row in results.splitlines(keepends=True) if HEADLINE.match(row))
+        headline = "".join(f"{row}\n" for row in table(options.jars[-1:], samples) if HEADLINE.match(row))
         page, found = re.subn(r"(?m)^\| \| .*\n(\|.*\n)+", headline, options.publish.read_text(encoding="utf-8"))
         if found != 1:
             raise SystemExit(f"{options.publish} must have one table whose first cell is empty")

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 import org.commonmark.node.Link;
 
@@ -28,10 +29,14 @@ class ManualController {
 			"import", "sites", "hosts", "reference", "review", "run", "limits", "forecast", "decisions", "upgrade",
 			"contributing");
 
+	/** The manual's only raw HTML, which keeps links to a former heading working. */
+	private static final Pattern ESCAPED_ANCHOR = Pattern.compile("&lt;a id=&quot;([a-z-]+)&quot;&gt;&lt;/a&gt;");
+
 	@GetMapping("/manual/{name:[a-z-]+[.]md}")
 	String page(@PathVariable String name, Model model) throws IOException {
-		model.addAttribute("prose",
-				MarkdownPage.html(found(name).getContentAsString(StandardCharsets.UTF_8), ManualController::unlink));
+		String html = MarkdownPage.html(found(name).getContentAsString(StandardCharsets.UTF_8),
+				ManualController::unlink);
+		model.addAttribute("prose", ESCAPED_ANCHOR.matcher(html).replaceAll("<span id=\"$1\"></span>"));
 		Map<String, String> titles = new LinkedHashMap<>();
 		for (String page : PAGES) {
 			String text = found(page + ".md").getContentAsString(StandardCharsets.UTF_8);

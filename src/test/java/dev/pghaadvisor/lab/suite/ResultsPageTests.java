@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -51,29 +52,36 @@ class ResultsPageTests {
 	}
 
 	@Test
-	void theReadmeQuotesOutputThatTheDemoPrinted() throws IOException {
-		List<String> printed = Run.recorded()
-			.stream()
-			.filter((run) -> run.suite().equals("demo"))
-			.flatMap((run) -> run.steps().stream())
-			.flatMap((step) -> step.figures().stream())
-			.toList();
-		assertThat(Pattern.compile("(?m)(^==> .*\\n)+").matcher(Files.readString(Path.of("README.md"))).results())
-			.hasSize(3)
-			.allSatisfy((quote) -> assertThat(printed)
-				.anySatisfy((figure) -> assertThat(figure).contains(quote.group().lines().toList())));
+	void theReadmeShowsWhatTheDemoPrinted() throws IOException {
+		PublishedTable.compare(Path.of("README.md"),
+				"| design, and where the virtual IP was | default client | with our settings |\n|---|---|---|\n"
+						+ demoRow("simple, on the leader", "1-simple", "cable: ")
+						+ demoRow("full, on a replica", "2-full", "cable: ")
+						+ demoRow("full, on the leader", "2-full", "cable with the VIP: "));
 	}
 
-	private static String waits(String design, String step, String figure) throws IOException {
-		String latest = Run.recorded()
+	private static String demoRow(String title, String step, String figure) throws IOException {
+		Matcher printed = Pattern
+			.compile("default settings: (.*) ==> .*our settings: (.*)")
+			.matcher(
+					latest("demo", step, figure).replace("error after ", "").replace("STILL WAITING", "still waiting"));
+		assertThat(printed.find()).as(step + " " + figure).isTrue();
+		return "| %s | %s | %s |\n".formatted(title, printed.group(1), printed.group(2));
+	}
+
+	private static String latest(String suite, String step, String figure) throws IOException {
+		return Run.recorded()
 			.stream()
-			.filter((run) -> run.suite().equals("clients"))
+			.filter((run) -> run.suite().equals(suite))
 			.flatMap((run) -> run.step(step).filter(Run.Step::passed).stream())
 			.flatMap((passed) -> passed.figures().stream().filter((one) -> one.startsWith(figure)))
 			.reduce((earlier, later) -> later)
 			.orElseThrow();
+	}
+
+	private static String waits(String design, String step, String figure) throws IOException {
 		return Pattern.compile("[:,] (\\w+) (\\d+) s")
-			.matcher(latest)
+			.matcher(latest("clients", step, figure))
 			.results()
 			.map((wait) -> design + "." + wait.group(1) + "=" + wait.group(2) + "\n")
 			.collect(Collectors.joining());

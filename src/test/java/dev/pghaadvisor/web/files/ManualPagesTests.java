@@ -64,6 +64,13 @@ class ManualPagesTests {
 	}
 
 	@Test
+	void aFormerHeadingKeepsItsAnchor() {
+		assertThat(this.mvc.get().uri("/manual/operate.md")).bodyText()
+			.contains("id=\"switchovers\"")
+			.doesNotContain("&lt;a id");
+	}
+
+	@Test
 	void theContentsListEveryPage() throws IOException {
 		assertThat(this.mvc.get().uri("/manual/upgrade.md")).bodyText()
 			.contains(pages().stream().skip(1).map((page) -> "href=\"/manual/" + page.getFileName()).toList());

@@ -37,7 +37,7 @@
   when: { drivers: [multi-host] }
   then: { suffice: simple }
   lead: Your drivers take a list of hosts, so they find the leader themselves.
-  because: Multi-host drivers check which host accepts writes. These drivers find the leader and the replicas without a proxy.
+  because: Multi-host drivers find the leader and the replicas without a proxy.
   sources: [libpq]
 - id: a-balancer-needs-no-router
   when: { network: [aws, azure, gcp, other-cloud], drivers: [single-host, unknown] }
@@ -122,7 +122,7 @@
   when: { team: [none] }
   then: { favour: { design: simple, weight: 2 } }
   lead: No one is on call, so fewer parts matter most.
-  because: No one maintains this cluster, so it should have as few components as possible.
+  because: Without anyone on call, a cluster should have as few components as possible.
   sources: [judgement]
 # --- too few hosts for automatic failover ---
 - id: one-host-has-no-failover

@@ -140,7 +140,7 @@
   sources: [patroni-multi-dc, etcd-faq]
 - id: sites-share-their-layer-2
   when: { failover: [automatic], sites: [two-and-witness, three], network: [same-l2], load-balancer: [none, unknown], drivers: [single-host, unknown] }
-  then: { warn: { message: "One fault in the layer 2 network can stop all your sites.", change: "List all hosts in your connection strings, or use a load balancer that reaches each site independently.", harm: serious, fix: { drivers: multi-host } } }
+  then: { warn: { message: "One fault in the layer 2 network can stop all your sites.", change: "Only the virtual IP needs that network across the sites. Replace it with a load balancer that reaches each site independently, or with drivers that take several hosts.", harm: serious, fix: { drivers: multi-host } } }
   because: A virtual IP relies on ARP, which needs one network stretched across all sites. A loop or a split in that network affects every site at once.
   sources: [keepalived, judgement]
 - id: shared-hardware-is-one-failure
@@ -357,7 +357,7 @@
 - id: updates-wait-for-somebody
   only-with-playbooks: true
   when: { team: [none, generalist] }
-  then: { warn: { message: "Security updates for the cluster's packages aren't automatic. Someone has to install them.", change: "Make someone responsible for installing updates, one host at a time, as described in the bundle's UPGRADE.md." } }
+  then: { warn: { message: "Security updates for the cluster's packages aren't automatic.", change: "Make someone responsible for installing updates, one host at a time, as described in the bundle's UPGRADE.md." } }
   because: Updates restart the cluster's services, and a restart on the leader breaks every session. The bundle therefore excludes these packages from unattended upgrades (apt.conf.d/60pg-ha).
   sources: [judgement]
 - id: nobody-on-duty

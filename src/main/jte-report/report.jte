@@ -64,7 +64,7 @@ All names and addresses in this report are examples.${"\n"}
 | --- | --- | --- |${brief.showsMeasurements() ? " --- |" : ""}
 @for(var row : brief.commonFailures())
 !{var band = row.bands().get(0);}
-| ${text(row.title())} | ${band.outage().unbounded() ? band.most() : band.likely()} | ${band.most()} |${!brief.showsMeasurements() ? "" : band.outage().figures().measured().isEmpty() ? " not measured |" : " " + band.outage().figures().measured() + " |"}
+| ${text(row.title())} | ${band.outage().unbounded() ? brief.most(band) : band.likely()} | ${brief.most(band)} |${!brief.showsMeasurements() ? "" : band.outage().figures().measured().isEmpty() ? " not measured |" : " " + band.outage().figures().measured() + " |"}
 @endfor
 
 ${text(view.sides().get(0).whose())}

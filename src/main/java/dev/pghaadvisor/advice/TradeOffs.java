@@ -202,6 +202,7 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 		if (copies > 1 && copies < plan().shape().nodes().databases() && !then.warnsOfOneReplica()) {
 			costs.add(Message.of("trade.copies", copies, plan().shape().nodes().databases()));
 		}
+		costs.addAll(sharedLayers(after.shape().nodes()));
 		costs.addAll(waits(then.trial()));
 		if (plan().shape().addOns().backedUp() && !after.shape().addOns().backedUp()) {
 			costs.add(Message.of("verdict.backups.lacking"));
@@ -216,8 +217,25 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 			.stream()
 			.filter((one) -> one.effect() instanceof Effect.Warn warn && warn.harm() != Harm.NOTE)
 			.filter((one) -> !known.contains(one.rule()))
-			.forEach((one) -> costs.add(one.headline()));
+			.forEach((one) -> costs.add(cost(one)));
 		return costs.stream().distinct().toList();
+	}
+
+	/**
+	 * A synchronous cluster already pays the throughput that strict mode's warning names.
+	 */
+	private Message cost(Finding warning) {
+		boolean paid = plan().synchronous().on() && warning.rule().startsWith("commits-wait-without-");
+		return paid ? Message.of("trade.writes-stop") : warning.headline();
+	}
+
+	/** What is lost if a layer moves from its own hosts to the database hosts. */
+	private List<Message> sharedLayers(Nodes after) {
+		return Stream.of(Role.ETCD, Role.HAPROXY)
+			.filter((role) -> this.current.nodes().has(role) && !this.current.nodes().roles().get(0).contains(role))
+			.filter((role) -> !after.single() && after.roles().get(0).contains(role))
+			.map((role) -> Message.of("trade.shared-" + role.id()))
+			.toList();
 	}
 
 	private List<Message> waits(Trial trial) {

@@ -86,7 +86,7 @@ public final class Packages implements Component {
 			Effect warn = new Effect.Suggest(
 					Messages.text(platform.pgdg() ? "platform.not-tried.project" : "platform.not-tried",
 							platform.title()),
-					platform.installed() ? "Install the cluster on test hosts first, and run drill.yml there."
+					platform.installed() ? Messages.text("platform.not-tried.change")
 							: Messages.text("small-zip.not-tried.change"));
 			String because = listed("The same versions were tested with Debian's packages", proof.tested())
 					+ listed("These versions weren't tested", proof.untested())

@@ -89,6 +89,20 @@ public record Lane(List<Stretch> stretches) {
 		return new Stretch(Named.of(ClientState.class, words[0]), Double.parseDouble(words[1]));
 	}
 
+	/** How long the client was in a state after the fault. */
+	public double secondsIn(ClientState state) {
+		double seconds = 0;
+		double from = 0;
+		for (Stretch stretch : this.stretches) {
+			double until = Math.max(from, stretch.until());
+			if (stretch.state() == state) {
+				seconds += until - from;
+			}
+			from = until;
+		}
+		return hundredths(seconds);
+	}
+
 	/** Rounds a time to two decimal places, as recordings require. */
 	public static double hundredths(double seconds) {
 		return Math.rint(seconds * 100) / 100;

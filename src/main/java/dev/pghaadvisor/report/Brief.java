@@ -21,6 +21,7 @@ import dev.pghaadvisor.report.ReportView.Tile;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.text.Message;
+import dev.pghaadvisor.text.Messages;
 
 import org.springframework.web.util.HtmlUtils;
 
@@ -181,6 +182,14 @@ public record Brief(Report view) {
 	/** Turns text into HTML in which "5–9 s" doesn't break after its dash. */
 	public String withWholeRanges(String text) {
 		return RANGE.matcher(HtmlUtils.htmlEscape(text, "UTF-8")).replaceAll("<span class=\"range\">$0</span>");
+	}
+
+	/** The longest outage. With a standby server, no one has to wait for a repair. */
+	public String most(FailureChart.Band band) {
+		Opening opening = this.view.opening();
+		boolean promoted = opening != null && opening.price().key().equals(Opening.PROMOTION) && band.outage() != null
+				&& band.outage().unbounded();
+		return promoted ? Messages.text("outage.until-promoted") : band.most();
 	}
 
 	/** Reasons for the report's design, or all reasons if no design is suitable. */

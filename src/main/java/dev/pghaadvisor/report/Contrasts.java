@@ -11,6 +11,7 @@ import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.StandbySize;
 import dev.pghaadvisor.rules.Design;
@@ -37,7 +38,8 @@ final class Contrasts {
 		rows.put(Messages.text("tile.outage"), (one) -> one.outage().words());
 		rows.put(text("waiting"), (one) -> text("waiting." + one.waitingQuery().id()));
 		rows.put(text("reads"), (one) -> text("reads." + one.reads().id()));
-		rows.put(text("other-host"), (one) -> text("other-host." + one.shape().design().id()));
+		rows.put(text("other-host"), (one) -> text("other-host."
+				+ ((one.shape().nodes().dedicated(Role.HAPROXY) > 0) ? "own-hosts" : one.shape().design().id())));
 		if (designs.stream().allMatch((one) -> one.shape().entry() == ClientAccess.KEEPALIVED)) {
 			rows.put(text("link"), (one) -> text("link." + one.shape().design().id()));
 		}

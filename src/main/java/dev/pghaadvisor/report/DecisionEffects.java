@@ -99,10 +99,12 @@ final class DecisionEffects {
 			say("rpo", "replication.undone", String.join(", ", this.plan.unsafeSettings()));
 			return;
 		}
-		// The risks say that strict mode stops writes and costs throughput.
+		// The risks say what each mode can lose, and that strict mode stops writes.
 		String key = switch (decision.choice()) {
 			case "strict" -> "always";
 			case "strict-sync" -> "always-picked";
+			case "async" -> "never";
+			case "none" -> "local";
 			default -> decision.choice();
 		};
 		say("rpo", "replication." + key, mode.nodeCount());
@@ -133,7 +135,7 @@ final class DecisionEffects {
 			say("replication", "replication.chosen");
 		}
 		else if (!mode.on()) {
-			verdict("rpo").filter(Requirement::met).ifPresent((met) -> say("rpo", "replication.within-limit"));
+			verdict("rpo").filter(Requirement::met).ifPresent((met) -> say("rpo", "replication.loss-allowed"));
 		}
 		else if (this.answers.is("rpo", "zero")) {
 			say("rpo", "replication.for-zero-loss");
@@ -191,7 +193,7 @@ final class DecisionEffects {
 	private void reads() {
 		say("read-scaling", verdict("read-scaling").isPresent() ? "reads." + readPath() : "no-reads");
 		if (this.plan.shape().hasReportingReplica()) {
-			say("reporting", "reporting");
+			say("reporting", "reports-apart");
 		}
 	}
 
@@ -274,8 +276,12 @@ final class DecisionEffects {
 	private void secondSite(PlanDecision decision) {
 		int hosts = OtherSite.of(this.plan).map((other) -> other.shape().nodes().hosts()).orElse(0);
 		boolean oneSite = this.answers.is("sites", "one");
+		if (oneSite && decision.choice().equals("none")) {
+			// "When something fails" says what the loss of that site means.
+			return;
+		}
 		String key = switch (decision.choice()) {
-			case "none" -> oneSite ? "one" : "unused";
+			case "none" -> "unused";
 			case "server" -> oneSite ? "spare-server" : "server";
 			default -> decision.choice();
 		};

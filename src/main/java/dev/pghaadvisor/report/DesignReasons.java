@@ -106,8 +106,8 @@ public record DesignReasons(List<Topic> topics, Message ranking, boolean compare
 		if (topics.stream().map(Topic::stance).noneMatch(against.id()::equals)) {
 			return Message.NONE;
 		}
-		return Message
-			.of("ranking." + deciding.map((one) -> Arguments.isWeight(one) ? design.id() : "require").orElse("tie"));
+		return Message.of("ranking."
+				+ deciding.map((one) -> Arguments.isWeight(one) ? "topics-" + design.id() : "require").orElse("tie"));
 	}
 
 	public boolean assumes() {

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 public record Opening(Message title, List<Message> setup, Message reason, Message gain, Message price,
 		@Nullable Message existing) {
 
+	static final String PROMOTION = "price.promotion";
+
 	private static final int NOTICEABLE_SECONDS = 3;
 
 	public Opening {
@@ -49,7 +51,7 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 			String kind = OtherSite.of(plan).isPresent() ? "two-servers" : "one-server";
 			return new Opening(Message.of("opening." + (recommendation.keepsRunning() ? "keep." : "build.") + kind),
 					setup(plan), reason, Message.of("gain." + kind), OtherSite.of(plan).isPresent()
-							? Message.of("price.two-servers") : Message.of("price.one-server", cluster.repairHours()),
+							? Message.of(PROMOTION) : Message.of("price.one-server", cluster.repairHours()),
 					ExistingServer.of(plan));
 		}
 		Message title = Message.of("opening." + urging(recommendation) + "." + plan.shape().design().id());
@@ -116,13 +118,13 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 			.filter((one) -> one.effect().side().equals(Optional.of(Design.FULL))
 					&& one.answers().containsKey("read-scaling"))
 			.isPresent()) {
-			return Message.of("gain.reads");
+			return Message.of("gain.read-port");
 		}
 		if (saved.orElse(0) > 0) {
 			return Message.of("gain.faster", saved.getAsLong());
 		}
 		return (shape.entry() == ClientAccess.KEEPALIVED) ? measuredWaits("gain.waiting", shape)
-				: Message.of(shape.entryOnDatabaseHosts() ? "gain.closes.shared" : "gain.closes");
+				: Message.of(shape.entryOnDatabaseHosts() ? "gain.ends.shared" : "gain.ends");
 	}
 
 	private static Message fullPrice(ClusterPlan plan, OptionalLong saved) {

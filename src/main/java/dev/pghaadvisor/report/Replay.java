@@ -178,7 +178,8 @@ public record Replay(int seconds, LocalDate recorded, List<Side> sides, @Nullabl
 		int readOnly = take.clients().stream().mapToInt(DesignRecording.Client::readOnlyErrors).sum();
 		return ((outage < 1) ? Message.of("replay.writes-go-on") : Message.of("replay.writes-stop", Math.round(outage)))
 			.then(Message.of(query.stillWaiting() ? "replay.stranded" : "replay.not-stranded"))
-			.then((readOnly > 0) ? Message.of("replay.read-only", readOnly) : Message.NONE);
+			.then((readOnly > 0) ? Message.of("replay.read-only-time", DesignTable.readOnly(take.clients()))
+					: Message.NONE);
 	}
 
 	private static Track track(String name, Optional<DesignRecording.Client> client, int seconds) {

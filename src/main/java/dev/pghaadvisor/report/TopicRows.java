@@ -86,6 +86,10 @@ final class TopicRows {
 
 	/** The verdict has given the deciding reason, so its row says what is behind it. */
 	private Message reason(Finding finding) {
+		if (Arguments.because(finding).key().startsWith("contest.need.")) {
+			return Message.of("row.design.need-first",
+					Message.of("requirement." + finding.answers().keySet().iterator().next()));
+		}
 		return this.opening.filter(finding::equals)
 			.flatMap((one) -> Message.find("row.decides." + one.rule()))
 			.orElseGet(() -> Arguments.because(finding));
@@ -111,7 +115,7 @@ final class TopicRows {
 	private String overruledBy() {
 		Advice advice = this.plan.advice();
 		if (advice.ruled() == Design.FULL) {
-			return "by-full";
+			return "for-full";
 		}
 		if (!advice.has(Effect.Prevail.class) && this.plan.shape().entry().balanced()) {
 			return "behind-balancer";

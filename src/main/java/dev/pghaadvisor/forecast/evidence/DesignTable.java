@@ -3,11 +3,13 @@ package dev.pghaadvisor.forecast.evidence;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.forecast.ClientState;
+import dev.pghaadvisor.forecast.Lane;
 import dev.pghaadvisor.forecast.Run;
 import dev.pghaadvisor.forecast.evidence.DesignRecording.Client;
 import dev.pghaadvisor.text.Message;
@@ -35,8 +37,8 @@ public record DesignTable(RecordedFailure failure, List<RecordedSetup> setups, L
 		List<Row> rows = new ArrayList<>();
 		CLIENTS.forEach((name) -> rows.add(row(name, columns,
 				(all) -> gap(all.stream().filter((client) -> client.client().equals(name)).toList()))));
-		rows.add(row("read-only", columns, (all) -> total(all, Client::readOnlyErrors)));
-		rows.add(row("lost", columns, (all) -> total(all, Client::lostWrites)));
+		rows.add(row("read-only", columns, DesignTable::readOnly));
+		rows.add(row("lost", columns, DesignTable::lost));
 		return new DesignTable(failure, setups, rows);
 	}
 
@@ -48,8 +50,21 @@ public record DesignTable(RecordedFailure failure, List<RecordedSetup> setups, L
 		return Message.of("designs.row." + (row.equals(DesignRecording.WAITING) ? "defaults" : row));
 	}
 
-	private static Message total(List<Client> runs, ToIntFunction<Client> count) {
-		return Message.of("designs.count", runs.stream().mapToInt(count).sum());
+	private static Message lost(List<Client> runs) {
+		return Message.of("designs.count", runs.stream().mapToInt(Client::lostWrites).sum());
+	}
+
+	/**
+	 * The longest time, because the number of errors mostly shows how fast a client
+	 * retries.
+	 */
+	public static Message readOnly(List<Client> runs) {
+		OptionalDouble longest = runs.stream()
+			.filter((client) -> client.readOnlyErrors() > 0)
+			.mapToDouble((client) -> Lane.parse(client.saw()).secondsIn(ClientState.READ_ONLY))
+			.max();
+		return longest.isEmpty() ? Message.of("designs.no-errors")
+				: Message.of("designs.for-up-to", (int) Math.max(1, Math.ceil(longest.getAsDouble())));
 	}
 
 	/**

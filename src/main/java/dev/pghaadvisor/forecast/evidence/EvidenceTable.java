@@ -152,7 +152,8 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 						(repeated == 0) ? List.of(runs) : List.of(runs, repeated + " repeated"),
 						drill.clients().stream().map((client) -> client + " " + drill.outage(client)).toList(),
 						List.of((drill.readOnlyErrors() == 0) ? "0"
-								: drill.readOnlyErrors() + " within " + seconds(drill.readOnlySeconds())),
+								: (drill.readOnlySeconds() < 1) ? Messages.text("outage.under-a-second")
+										: seconds(drill.readOnlySeconds())),
 						List.of(seconds(drill.longestHangSeconds())), List.of(String.valueOf(drill.lostWrites())),
 						List.of(String.valueOf(drill.vipHoldersAtOnce())),
 						List.of(seconds(drill.twoWritableLeadersSeconds())), List.of(seconds(drill.rejoinedSeconds()))),

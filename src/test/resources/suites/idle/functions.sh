@@ -3,7 +3,7 @@ whole() { on "$any" 'pg-ha-cluster candidate' && sql 'SELECT 1'; }
 leader() { within 240 whole; on "$any" 'pg-ha-cluster leader'; }
 holders() { for host in $members; do ! on "$host" "ip -o address show to $PGHOST | grep -q ." || echo "$host"; done; }
 vip_is_settled() { for host in $members; do on "$host" pg-ha-vip-ready || return; done; [ "$(holders | wc -l)" = 1 ]; }
-vip_moves() { for host in $members; do on "$host" "journalctl -u keepalived | grep -c 'Entering'"; done; }
+vip_moves() { for host in $members; do on "$host" "journalctl -u keepalived | grep -c Entering || true"; done; }
 
 # measure NAME: saves the CPU seconds of Keepalived and our units as ~/NAME.leader and ~/NAME.replica.
 measure() {

@@ -1,1 +1,0 @@
-. "$suites/two-servers/01-install.sh"

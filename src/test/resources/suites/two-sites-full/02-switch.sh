@@ -1,1 +1,0 @@
-. "$suites/two-servers/02-switch.sh"

@@ -1,1 +1,0 @@
-. "$suites/two-servers/04-take-over.sh"

@@ -335,9 +335,24 @@ public final class Requirements {
 	/** With a standby in another site, the verdict also covers the loss of a site. */
 	private void metInSite(String question, String reason, Object... arguments) {
 		this.verdicts.add(new Verdict(question, Status.MET,
-				() -> Message.of("verdict." + question + "." + reason, arguments)
-					.then(OtherSite.of(this.plan).isPresent() ? Message.of("verdict." + question + ".site-limit")
-							: Message.NONE)));
+				() -> Message.of("verdict." + question + "." + reason, arguments).then(ifSiteFails(question))));
+	}
+
+	private Message ifSiteFails(String question) {
+		if (OtherSite.of(this.plan).isPresent()) {
+			return Message.of("verdict." + question + ".site-limit");
+		}
+		if (!question.equals("rto") || !this.cluster.survival().spansSites()) {
+			return Message.NONE;
+		}
+		return Forecasts.of(this.plan)
+			.stream()
+			.filter((forecast) -> forecast.scenario() == Scenario.SITE_CUT && !forecast.unbounded())
+			.map((forecast) -> (long) Math.ceil(this.cluster.bound(forecast).orElse(0)))
+			.filter((seconds) -> seconds > Shortfalls.allowedOutage(this.answers))
+			.map((seconds) -> Message.of("verdict.rto.whole-site", seconds))
+			.findFirst()
+			.orElse(Message.NONE);
 	}
 
 	private void missed(String question, Supplier<Optional<Finding>> shortfall) {

@@ -45,7 +45,7 @@ final class Contrasts {
 		}
 		rows.put("Planned switchover", (one) -> text(one.shape().holdsClients() ? "held" : "dropped"));
 		rows.put(text("path"), (one) -> text("path." + path(one.shape())));
-		rows.put(text("address"), (one) -> text("address." + path(one.shape())));
+		rows.put(text("address"), (one) -> address(one.shape()));
 		rows.put(text("operate"), (one) -> operate(one.shape(), other));
 		return rows.entrySet()
 			.stream()
@@ -57,6 +57,10 @@ final class Contrasts {
 		return Stream
 			.concat(Stream.ofNullable(recommendation.assessment()), recommendation.explanation().otherDesign().stream())
 			.toList();
+	}
+
+	private static String address(Shape shape) {
+		return text("address." + path(shape)) + (shape.addOns().pooled() ? " " + text("address.pooled") : "");
 	}
 
 	private static String path(Shape shape) {

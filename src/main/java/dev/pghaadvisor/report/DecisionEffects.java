@@ -191,7 +191,12 @@ final class DecisionEffects {
 	}
 
 	private void reads() {
-		say("read-scaling", verdict("read-scaling").isPresent() ? "reads." + readPath() : "no-reads");
+		if (verdict("read-scaling").isPresent()) {
+			say("read-scaling", "reads." + readPath());
+		}
+		else if (!this.plan.shape().hasReportingReplica()) {
+			say("read-scaling", "no-reads");
+		}
 		if (this.plan.shape().hasReportingReplica()) {
 			say("reporting", "reports-apart");
 		}

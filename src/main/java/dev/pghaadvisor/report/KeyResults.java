@@ -205,7 +205,8 @@ final class KeyResults {
 		}
 		return new ReportView.Tile("loss", about, loss.rare() ? loss.words() : Messages.text("tile.under-a-second"),
 				limit + Messages.text(loss.rare() ? "tile.commits-mostly-wait" : "tile.commits-do-not-wait"), kept,
-				Message.of(loss.rare() ? "tile.rare-bound" : "tile.loss-bound", loss.wholeSeconds(), loss.megabytes()));
+				Message.of(loss.rare() ? "tile.second-failure" : "tile.loss-bound", loss.wholeSeconds(),
+						loss.megabytes()));
 	}
 
 	private static ReportView.Tile year(Availability year, ClusterPlan plan, Optional<Availability> shared,

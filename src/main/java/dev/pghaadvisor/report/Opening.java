@@ -71,8 +71,13 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 		if (advice.design() != advice.ruled()) {
 			return recommendation.hasChosenDesign() ? "chosen" : "hosts";
 		}
-		return (advice.design() == Design.FULL && advice.findings().stream().anyMatch(HaproxyAnswer::isEssential))
-				? "need" : "recommend";
+		// A report that offers a host list also shows a way to do without HAProxy.
+		boolean avoidable = recommendation.warnings()
+			.stream()
+			.anyMatch((one) -> one.effect().fix().containsKey("drivers"));
+		boolean essential = advice.design() == Design.FULL
+				&& advice.findings().stream().anyMatch(HaproxyAnswer::isEssential);
+		return (essential && !avoidable) ? "need" : "recommend";
 	}
 
 	private static Message reason(Recommendation recommendation, Optional<Finding> deciding, boolean single) {
@@ -131,11 +136,11 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 		int machines = plan.shape().nodes().dedicated(Role.HAPROXY)
 				+ OtherSite.of(plan).map((other) -> other.shape().nodes().dedicated(Role.HAPROXY)).orElse(0);
 		String speed = (saved.orElse(1) == 0) ? ".as-long" : "";
-		return (machines == 0) ? Message.of("price.shared" + speed) : Message.of("price.machines" + speed, machines);
+		return (machines == 0) ? Message.of("price.shared" + speed) : Message.of("price.own-hosts" + speed, machines);
 	}
 
 	private static Message simpleGain(Shape shape) {
-		return Message.of((shape.entry() == ClientAccess.KEEPALIVED) ? "gain.vip" : "gain.no-proxy");
+		return Message.of((shape.entry() == ClientAccess.KEEPALIVED) ? "gain.vip-alone" : "gain.no-proxy");
 	}
 
 	private static Message simplePrice(Shape shape, OptionalLong saved) {

@@ -71,7 +71,7 @@ final class TopicRows {
 		List<Message> follows = new ArrayList<>();
 		lost.forEach((finding) -> follows.add(Arguments.because(finding)));
 		if (!lost.isEmpty() && isFirstOverruled(topic)) {
-			follows.add(Message.of("row.design.overruled." + overruledBy()));
+			follows.add(whyOverruled());
 		}
 		own.forEach((finding) -> follows.add(reason(finding)));
 		this.effects.lines()
@@ -112,10 +112,19 @@ final class TopicRows {
 			.allMatch((earlier) -> in(earlier, this.overruled).isEmpty());
 	}
 
+	private Message whyOverruled() {
+		return this.arguments.deciding()
+			.filter((deciding) -> this.plan.advice().ruled() == Design.FULL)
+			.flatMap((deciding) -> deciding.answers().keySet().stream().findFirst())
+			.map((question) -> Message.of("row.design.overruled.by-answer",
+					Said.of(this.answers.statedOrChosen(question)).words()))
+			.orElseGet(() -> Message.of("row.design.overruled." + overruledBy()));
+	}
+
 	private String overruledBy() {
 		Advice advice = this.plan.advice();
 		if (advice.ruled() == Design.FULL) {
-			return "for-full";
+			return "by-full";
 		}
 		if (!advice.has(Effect.Prevail.class) && this.plan.shape().entry().balanced()) {
 			return "behind-balancer";

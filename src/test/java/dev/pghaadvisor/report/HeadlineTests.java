@@ -197,7 +197,7 @@ class HeadlineTests {
 	void withOneReplicaReadsFallBackOrTheReportSaysThatTheyStop() {
 		Map<String, String> answers = Map.of("hosts", "two-and-witness", "read-scaling", "now");
 		assertThat(WRITER.view(consult(answers, "none")).toString())
-			.contains("after a failover it waits for the failed host")
+			.contains("after a failover it has no replica until the failed host is back")
 			.doesNotContainIgnoringCase("continue during a failover");
 		assertThat(WRITER.view(consult(answers, "all")).toString()).contains("it goes to the new leader");
 	}

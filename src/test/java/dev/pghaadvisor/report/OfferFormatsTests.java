@@ -72,7 +72,7 @@ class OfferFormatsTests {
 		}
 		formats.replaceAll((name, text) -> HtmlUtils.htmlUnescape(text.replaceAll("<[a-z/][^>]*>|\\\\|`", ""))
 			.replaceAll("[\\s\\h]+", " "));
-		formats.replaceAll((name, text) -> text.replace("Option without this risk:", "Option:"));
+		formats.replaceAll((name, text) -> text.replace("Option against this risk:", "Option:"));
 		return formats;
 	}
 

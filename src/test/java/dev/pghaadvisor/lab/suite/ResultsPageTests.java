@@ -61,8 +61,7 @@ class ResultsPageTests {
 	}
 
 	private static String demoRow(String title, String step, String figure) throws IOException {
-		Matcher printed = Pattern
-			.compile("default settings: (.*) ==> .*our settings: (.*)")
+		Matcher printed = Pattern.compile("default settings: (.*) ==> .*our settings: (.*)")
 			.matcher(
 					latest("demo", step, figure).replace("error after ", "").replace("STILL WAITING", "still waiting"));
 		assertThat(printed.find()).as(step + " " + figure).isTrue();

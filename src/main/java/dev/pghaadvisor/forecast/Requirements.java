@@ -139,7 +139,7 @@ public final class Requirements {
 			metInSite("rpo", loss.rare() ? "rare" : "bounded", loss.wholeSeconds());
 		}
 		else {
-			metInSite("rpo", "none");
+			metInSite("rpo", (this.plan.synchronous().nodeCount() > 1) ? "two-replicas" : "none");
 		}
 	}
 

@@ -14,12 +14,10 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.ServerLoss;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.shape.ClientAccess;
+import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Footprint;
-import dev.pghaadvisor.plan.shape.Platform;
-import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
-import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.text.Messages;
@@ -108,20 +106,24 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	private static List<Setup> setups(Assessment cluster, Explanation explanation) {
 		ClusterPlan plan = cluster.plan();
 		String latest = "the latest commits";
-		int services = new Shape(Design.SIMPLE, Footprint.SIMPLE_1, ClientAccess.DIRECT, Platform.DEBIAN_13).services();
-		List<Setup> setups = new ArrayList<>(List.of(new Setup("One server", services,
+		AddOns addOns = plan.shape().addOns();
+		int server = Footprint.SIMPLE_1.nodes().roles().get(0).stream().mapToInt((role) -> role.programs().size()).sum()
+				+ (addOns.pooled() ? 1 : 0);
+		int backups = addOns.backupHost() ? 1 : 0;
+		List<Setup> setups = new ArrayList<>(List.of(new Setup("One server", server + backups,
 				Messages.text((cluster.totalLoss() == ServerLoss.EVERYTHING) ? "setup.no-restore" : "setup.restore",
 						cluster.repairHours()),
 				OneServer.words(cluster.totalLoss())),
-				new Setup("Manual standby", 2 * services, "about 15 min, once someone responds", latest)));
+				new Setup("Manual standby", 2 * server + backups, "about 15 min, once someone responds", latest)));
 		if (!plan.shape().single()) {
-			setups.add(new Setup("This cluster", plan.shape().services(), cluster.outage().words(),
-					cluster.loss().words()));
+			setups.add(new Setup("This cluster",
+					OtherSite.of(plan).map(OtherSite::services).orElse(plan.shape().services()),
+					cluster.outage().words(), cluster.loss().words()));
 		}
 		else {
 			explanation.clusterWith(Map.of("hosts", "two-and-witness"))
 				.filter((pair) -> !pair.shape().single())
-				.ifPresent((pair) -> setups.add(new Setup("With a witness", pair.shape().withoutAddOns().services(),
+				.ifPresent((pair) -> setups.add(new Setup("With a witness", pair.shape().services(),
 						pair.outage().words(), pair.loss().words())));
 		}
 		return setups;

@@ -188,7 +188,7 @@ public record Brief(Report view) {
 	public String most(FailureChart.Band band) {
 		Opening opening = this.view.opening();
 		boolean promoted = opening != null && opening.price().key().equals(Opening.PROMOTION) && band.outage() != null
-				&& band.outage().unbounded();
+				&& band.outage().scenario().equals(Scenario.LEADER_POWEROFF.id());
 		return promoted ? Messages.text("outage.until-promoted") : band.most();
 	}
 

@@ -138,7 +138,7 @@ final class DecisionEffects {
 			verdict("rpo").filter(Requirement::met).ifPresent((met) -> say("rpo", "replication.loss-allowed"));
 		}
 		else if (this.answers.is("rpo", "zero")) {
-			say("rpo", "replication.for-zero-loss");
+			say("rpo", "replication.no-loss-allowed");
 		}
 		else if (cause instanceof Cause.ByNeed need && need.question().equals("rpo")) {
 			say("rpo", "replication.for-limit");
@@ -187,7 +187,7 @@ final class DecisionEffects {
 		if (this.nodes.single()) {
 			return "standby";
 		}
-		return (this.nodes.has(Role.HAPROXY) || this.plan.shape().entry().balanced()) ? "port" : "drivers";
+		return (this.nodes.has(Role.HAPROXY) || this.plan.shape().entry().balanced()) ? "own-string" : "drivers";
 	}
 
 	private void reads() {

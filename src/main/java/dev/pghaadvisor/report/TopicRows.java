@@ -73,7 +73,7 @@ final class TopicRows {
 		if (!lost.isEmpty() && isFirstOverruled(topic)) {
 			follows.add(whyOverruled());
 		}
-		own.forEach((finding) -> follows.add(reason(finding)));
+		own.stream().filter((finding) -> !echoesOpening(finding)).forEach((finding) -> follows.add(reason(finding)));
 		this.effects.lines()
 			.stream()
 			.filter((line) -> isIn(topic, line.question()))
@@ -82,6 +82,13 @@ final class TopicRows {
 		return new Topic(topic.id(), topic.title(), topic.questions().stream().map(Question::id).toList(),
 				answersIn(topic), follows, rules, stance(own, lost).id(),
 				this.arguments.deciding().filter(own::contains).isPresent(), offersIn(topic));
+	}
+
+	/** A weaker rule about the deciding answer would only repeat the verdict. */
+	private boolean echoesOpening(Finding finding) {
+		return this.opening.filter((one) -> !one.equals(finding) && one.effect().side().equals(finding.effect().side()))
+			.filter((one) -> one.answers().keySet().containsAll(finding.answers().keySet()))
+			.isPresent();
 	}
 
 	/** The verdict has given the deciding reason, so its row says what is behind it. */

@@ -128,7 +128,7 @@
 - id: one-host-has-no-failover
   when: { hosts: [one] }
   then: { failover: manual }
-  lead: You can only use one host, so there is nothing to fail over to.
+  lead: You can only use one database host, so there is nothing to fail over to.
   because: You have one server, so no other host can take over.
   sources: [judgement]
 - id: two-hosts-have-no-quorum

@@ -135,7 +135,7 @@
 - id: two-sites-fail-over-by-decision
   only-with-playbooks: true
   when: { design: [simple, full], sites: [two], hosts: [two-and-witness, three, five, eight-or-more] }
-  then: { suggest: { message: "Two sites can't fail over to each other automatically.", change: "The files include a standby cluster for the second site. Switch to it with promote.yml, as described in STANDBY.md. For automatic failover, put an etcd witness at a third site.", fix: { sites: two-and-witness } } }
+  then: { suggest: { message: "Two sites can't fail over to each other automatically.", change: "That takes a deciding vote from elsewhere. With these files, you switch sites with promote.yml, as described in STANDBY.md.", fix: { sites: two-and-witness } } }
   because: With one etcd for both sites, one site would have the majority. If that site stops responding, the other site can't tell a site failure from a broken link.
   sources: [patroni-multi-dc, etcd-faq]
 - id: sites-share-their-layer-2
@@ -491,7 +491,7 @@
   sources: [judgement]
 - id: one-zone-is-one-failure
   when: { failover: [automatic], network: [aws, azure, gcp], sites: [one] }
-  then: { suggest: { message: "Put each database host in its own zone.", change: "A cluster in three zones survives the loss of one.", fix: { sites: three } } }
+  then: { suggest: { message: "A zone can fail as a whole.", change: "A cluster only survives that if most of its hosts are in other zones.", fix: { sites: three } } }
   because: If all hosts are in one zone, a zone outage takes them all down.
   sources: [judgement]
 - id: each-region-has-zones

@@ -104,7 +104,8 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 		Map<String, String> change = Map.of("replication", mode);
 		return asGood(change, keptLayout())
 			.filter((trial) -> !trial.sketch().synchronous().equals(plan().synchronous()))
-			.map((trial) -> new Remedy(Message.of("offer.replication." + mode), change, of(trial)));
+			.map((trial) -> new Remedy(Message.of("offer.replication." + (mode.equals("by-need") ? "async" : mode)),
+					change, of(trial)));
 	}
 
 	/** The same design on fewer machines, if those meet as much. */
@@ -266,6 +267,9 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 
 		if (after.machines() > this.current.machines()) {
 			costs.add(Message.of("trade.machines", after.machines(), this.current.machines()));
+			if (after.nodes().hasWitness() && !this.current.nodes().hasWitness()) {
+				costs.add(Message.of("trade.witness"));
+			}
 		}
 		return costs;
 	}

@@ -268,7 +268,7 @@ public final class Requirements {
 				add("drivers", Status.NOT_COVERED, "no-address");
 			}
 			else if (OtherSite.of(this.plan).isPresent() && this.answers.is("drivers", "single-host")) {
-				add("drivers", Status.NOT_COVERED, "standby");
+				add("drivers", Status.NOT_COVERED, "other-address");
 			}
 			else if (this.shape.entry() == ClientAccess.CLOUD_LB && this.answers.is("network", "other-cloud")
 					&& this.answers.is("load-balancer", "none")) {

@@ -299,8 +299,8 @@ final class DecisionEffects {
 			return;
 		}
 		say("backups", "backups." + decision.choice());
-		if (decision.cause() instanceof Cause.ByNeed && this.nodes.single()) {
-			say("backups", "backups.only-copy");
+		if (decision.cause() instanceof Cause.ByNeed need && this.nodes.single()) {
+			say("backups", "backups.for-requirement", Message.of("requirement." + need.question()));
 		}
 	}
 

@@ -204,8 +204,8 @@ final class KeyResults {
 					limit + Messages.text("tile.all-commits"), kept);
 		}
 		return new ReportView.Tile("loss", about, loss.rare() ? loss.words() : Messages.text("tile.under-a-second"),
-				limit + Messages.text(loss.rare() ? "tile.commits-mostly-wait" : "tile.commits-do-not-wait"), kept,
-				Message.of(loss.rare() ? "tile.second-failure" : "tile.loss-bound", loss.wholeSeconds(),
+				limit + Messages.text(loss.rare() ? "tile.commits-wait-for-a-successor" : "tile.commits-do-not-wait"),
+				kept, Message.of(loss.rare() ? "tile.second-failure" : "tile.loss-bound", loss.wholeSeconds(),
 						loss.megabytes()));
 	}
 

@@ -47,7 +47,8 @@ public final class SizeConcerns {
 		}
 		Effect warn = new Effect.Warn(
 				"If you lose a database host, rebuilding its copy of the data takes about %s, assuming %d GB and a network speed of %s."
-					.formatted(rebuild.time(), rebuild.gigabytes(), rebuild.network()),
+					.formatted(rebuild.time(), rebuild.gigabytes(), rebuild.network()) + " "
+						+ Messages.text("rebuild.throttled"),
 				rebuild.isAtMaxRate() ? "" : "Use a faster network between the database hosts.");
 		return Optional.of(new Finding("rebuild-takes-hours", warn, Map.of(),
 				("The replacement host copies %d GB at %s. That rate uses half of the bandwidth and leaves the"

@@ -155,6 +155,20 @@ class DecisionEffectsTests {
 	}
 
 	@Test
+	void fewerMachinesNameWhatTheSharedHostsCost() {
+		Topic workload = rows(consult("criticality=mission-critical&workload=large")).get(0);
+		assertThat(workload.offers().get(0).remedy().givesUp().toString()).contains("If HAProxy dies with the leader");
+	}
+
+	@Test
+	void aMetOutageLimitNamesASlowerLossOfASite() {
+		assertThat(consult("sites=two-and-witness&rto=45s").requirements())
+			.anyMatch((one) -> one.met() && one.reason().english().contains("The loss of a whole site can take"));
+		assertThat(consult("sites=three").requirements())
+			.noneMatch((one) -> one.reason().english().contains("whole site"));
+	}
+
+	@Test
 	void aClaimNamesItsConditions() {
 		assertThat(WRITER.sections(consult("drivers=multi-host")).opening().toString()).doesNotContain("measured");
 		assertThat(WRITER.sections(consult("platform=ubuntu-24")).opening().toString())

@@ -118,7 +118,7 @@ class DesignReasonsTests {
 		Report view = view("derive=all");
 		assertThat(view.opening().toString())
 			.matches("Your business depends .* after \\d+–\\d+ s with HAProxy, instead of \\d+–\\d+ s .*"
-					+ "no extra machine.*about as long[.]");
+					+ "no extra machine.*about as long as without it[.]");
 		assertThat(view.decision().other().asGood()).hasToString("Both designs meet your requirements.");
 		assertThat(view("derive=all&read-scaling=planned").decision().other().asGood()).isNull();
 	}

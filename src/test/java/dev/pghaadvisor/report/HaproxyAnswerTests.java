@@ -58,7 +58,7 @@ class HaproxyAnswerTests {
 	@Test
 	void aNeedIsToldFromAJudgement() {
 		HaproxyAnswer reads = view(Map.of("read-scaling", "now"), Map.of()).decision().haproxy();
-		assertThat(reads.title() + " " + reads.effect()).startsWith("You need").contains("spreads reads");
+		assertThat(reads.title() + " " + reads.effect()).startsWith("You need").contains("adds a port for reads");
 		for (String answer : List.of("criticality=business", "criticality=mission-critical", "workload=large",
 				"failover-errors=not-tolerated")) {
 			ReportView view = view(Recommendations.answers("derive=all&" + answer), Map.of());
@@ -89,7 +89,7 @@ class HaproxyAnswerTests {
 	@Test
 	void theAnswerOnlyClaimsASpeedThatTheForecastsShow() {
 		assertThat(view(Map.of(), Map.of()).decision().haproxy().effect().english())
-			.contains("the failover takes about as long");
+			.contains("a failover takes about as long");
 		assertThat(
 				view(Map.of("network", "aws", "routing", "advanced"), Map.of()).decision().haproxy().effect().english())
 			.containsPattern("shortens a failover by \\d+ s");

@@ -22,7 +22,7 @@ class ReportTextTests {
 			criticality=business | assumed repair time. About 16 in 100 years | earlier files
 			criticality=internal&rpo=minutes | a bulk write can stall | Use a synchronous replica
 			availability=best-effort | assumed repair time | 100 years
-			availability=99.99 | doesn't count that wait | article
+			availability=99.99 | estimate leaves it out | article
 			hosts=two | The witness also keeps the backups | No backups
 			hosts=one | Meets 5 of 7 requirements | Consequence
 			hosts=one | because a virtual IP | our defaults
@@ -34,7 +34,7 @@ class ReportTextTests {
 			availability=99.9&team=none | in charge | No design can meet
 			sites=three | whole site is cut off | loses its network
 			sites=three | less than 10 ms apart | hypervisor
-			sites=two-and-witness | Every commit waits for another site | hypervisor
+			sites=two-and-witness | every commit waits for another site | hypervisor
 			platform=rhel-9 | The files don't set up monitoring | Consequence
 			platform=ubuntu-24 | the PostgreSQL project's packages | PGDG
 			existing-data=same | If you mark your server | Reinstall it

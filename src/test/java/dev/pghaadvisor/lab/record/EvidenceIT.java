@@ -15,6 +15,7 @@ import dev.pghaadvisor.lab.Stopwatch;
 import dev.pghaadvisor.lab.client.BackgroundLoad;
 import dev.pghaadvisor.lab.deploy.Deployment;
 import dev.pghaadvisor.lab.deploy.Download;
+import dev.pghaadvisor.lab.drill.Drill;
 import dev.pghaadvisor.lab.drill.Stage;
 import dev.pghaadvisor.lab.machine.Servers;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,12 @@ class EvidenceIT {
 		return LabOption.CLUSTER.words().stream().map(RecordedCluster::of);
 	}
 
+	/** A whole recording must give the published table its ranges. */
+	private static int mostRuns(Drill drill) {
+		boolean published = List.of("leader_poweroff", "postgres_crash", "switchover").contains(drill.name());
+		return (DRILLS.isEmpty() && published) ? Math.max(3, MOST_RUNS) : MOST_RUNS;
+	}
+
 	@ParameterizedTest
 	@MethodSource("clusters")
 	void recordsTheEvidence(RecordedCluster recorded) throws IOException {
@@ -67,7 +74,7 @@ class EvidenceIT {
 				recording.play(Recording.drills(Forecasts.of(recorded.plan()))
 					.stream()
 					.filter((drill) -> DRILLS.isEmpty() || DRILLS.contains(drill.name()))
-					.map((drill) -> drill.atMost(MOST_RUNS))
+					.map((drill) -> drill.atMost(mostRuns(drill)))
 					.toList(), EvidenceFile.runs(known), (played) -> target.write(known, played));
 				assertThat(recording.runs()).isNotEmpty();
 				ReplacedDrills.removeFrom(file.file().getParent());

@@ -102,7 +102,7 @@ class AdviceHoldsTests {
 					.forEach((words) -> wrong.putIfAbsent(words, now.given() + " " + fix));
 			}));
 		assertThat(wrong).isEmpty();
-		assertThat(said).contains("").anyMatch((costs) -> costs.contains("isn't met"));
+		assertThat(said).contains("").anyMatch((costs) -> costs.matches(".*(isn't|aren't) met.*"));
 	}
 
 	@Test

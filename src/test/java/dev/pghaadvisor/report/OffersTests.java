@@ -91,7 +91,7 @@ class OffersTests {
 						&& machines(then) == machines(now));
 		faults.put("hides machines", machines(then) > machines(now) && !costs.contains(machines(then) + " machines"));
 		faults.put("hides lost copies", after.shape().nodes().databases() < before.shape().nodes().databases()
-				&& !costs.matches(".*(hosts have the data|Nothing fails over).*"));
+				&& !costs.matches(".*(hosts have the data|only have one replica|Nothing fails over).*"));
 		faults.put("hides a weaker mode",
 				(before.synchronous().strict() && !after.synchronous().strict()
 						|| before.synchronous().on() && !after.synchronous().on())

@@ -22,7 +22,7 @@ import org.springframework.util.ConcurrentLruCache;
 public final class Forecasts {
 
 	/** Version of the formulas, saved in each lab recording. */
-	public static final String MODEL = "12";
+	public static final String MODEL = "13";
 
 	/**
 	 * The longest time that a pool waits between connection attempts, in seconds.
@@ -45,9 +45,9 @@ public final class Forecasts {
 
 	/**
 	 * The usual seconds that a switchover waits for the first replica that confirms
-	 * commits. It is fitted to the default cluster's runs on an idle machine.
+	 * commits. It lies between the recordings of the default cluster and the presets.
 	 */
-	private static final double REPLICA_FOLLOWS_SWITCHOVER = 0.6;
+	private static final double REPLICA_FOLLOWS_SWITCHOVER = 2.3;
 
 	/**
 	 * The usual seconds that the first replica takes after a crash. This figure and the
@@ -164,11 +164,12 @@ public final class Forecasts {
 			return outage;
 		}
 		int lost = switch (scenario) {
-			case LEADER_POWEROFF, LEADER_NETSPLIT, LEADER_PEERCUT, LEADER_FREEZE, LEADER_VMPAUSE, FAILOVER_AGAIN,
-					DISK_FULL, REPLICA_POWEROFF, REPLICA_REBUILD ->
+			case LEADER_POWEROFF, LEADER_NETSPLIT, LEADER_PEERCUT, LEADER_FREEZE, LEADER_VMPAUSE, DISK_FULL,
+					REPLICA_POWEROFF, REPLICA_REBUILD ->
 				1;
 			case SITE_CUT -> outages.shape().nodes().perSite(Role.POSTGRESQL);
-			case BOTH_LOST -> 2;
+			// The first leader is still being rewound when the second one fails.
+			case BOTH_LOST, FAILOVER_AGAIN -> 2;
 			default -> 0;
 		};
 		boolean replicasReconnect = scenario == Scenario.SWITCHOVER || scenario == Scenario.POSTGRES_CRASH
@@ -180,7 +181,8 @@ public final class Forecasts {
 		// a synchronous standby, but doesn't guarantee this behaviour.
 		int standbys = outages.shape().candidates() - lost - 1;
 		if (mode.strict() && standbys < 1) {
-			return new Outage(outage.span(), true, Messages.text("outage.no-standby"));
+			String how = (scenario == Scenario.FAILOVER_AGAIN) ? "outage.until-rewound" : "outage.no-standby";
+			return new Outage(outage.span(), true, Messages.text(how));
 		}
 		Span loop = new Span(0, 1, outages.steps().patroni().loopWait());
 		if (!mode.quorum()) {

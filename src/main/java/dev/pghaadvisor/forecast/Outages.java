@@ -212,7 +212,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 
 	private Outage quorumLost() {
 		if (this.failsafe) {
-			return bounded(new Span(0, 0.1, 0.5),
+			// The default cluster's recording has a pause of 1 s.
+			return bounded(new Span(0, 0.1, 1.5),
 					"With failsafe_mode, the leader keeps running as long as it can reach every other Patroni member. If "
 							+ "a database host is also down, writes stop until etcd is back."
 							+ (!this.shape.nodes().survivesTwo()
@@ -261,7 +262,8 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	/** The replica shuts down cleanly, so there is no timeout to wait for. */
 	private Outage replicaRebuilt() {
 		if (hasSpare()) {
-			return spareConfirms();
+			// The copy competes with commits, which took up to 0.6 s in the lab.
+			return bounded(new Span(0, 0, 1), spareConfirms().how());
 		}
 		return this.synchronous.on()
 				? bounded(this.steps.noticed().then(new Span(0, 0.3, 1)),
@@ -272,7 +274,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	}
 
 	private Outage twoHostsFailed() {
-		Span back = this.steps.startedTogether();
+		Span back = afterPowerLoss();
 		if (this.shape.nodes().databases() == 2 && !this.shape.etcdOnDatabaseHosts()) {
 			return new Outage(back, true,
 					"No database host is left, so writes stop until one of the two failed hosts is back.");
@@ -325,11 +327,20 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	}
 
 	private Outage powerOutage() {
-		Span back = this.steps.startedTogether();
+		Span back = afterPowerLoss();
 		return new Outage(back, true,
 				("The outage lasts until power is restored. Writes resume %s to %s s later, assuming that "
 						+ "hosts boot in 1–4 s. The last host to own the leader key becomes the leader again.")
 					.formatted(seconds(back.best()), seconds(back.worst())));
+	}
+
+	/**
+	 * A replica recovers from its crash before it confirms commits. That took the default
+	 * cluster 9 s.
+	 */
+	private Span afterPowerLoss() {
+		Span started = this.steps.startedTogether();
+		return (this.synchronous.strict() || this.synchronous.quorum()) ? started.then(new Span(0, 9, 15)) : started;
 	}
 
 	private EntryPointOutages entryPoint() {

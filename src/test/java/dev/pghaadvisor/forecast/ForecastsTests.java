@@ -175,7 +175,7 @@ class ForecastsTests {
 			assertThat(outage.unbounded()).isTrue();
 			assertThat(outage.how()).contains("after etcd is back");
 		});
-		assertThat(forecast(Design.FULL, SHARP, ON, Scenario.ETCD_QUORUM_LOSS).worst()).isLessThan(1);
+		assertThat(forecast(Design.FULL, SHARP, ON, Scenario.ETCD_QUORUM_LOSS).worst()).isEqualTo(1.5);
 	}
 
 	@Test

@@ -40,6 +40,18 @@ class RecordedEvidenceTests {
 			"debian-13-full-4w-preset-payments.json postgres_crash, run 1: the outage of 15.29 s is not within -0.2 to 13.6 s",
 			"Its formulas allowed for one confirming replica, and this cluster has two. Today's bound covers the run."),
 			Map.entry(
+					"debian-13-full-3-defaults.json both_lost, run 1: the outage of 30.68 s is not within 2.2 to 30.4 s",
+					"Formulas 13 add the replica's own recovery."),
+			Map.entry(
+					"debian-13-full-3-defaults.json failover_again, run 1: the outage of 81.79 s is not within 19.8 to 50.5 s",
+					"No replica was left until a rewind ended. Formulas 13 give this case no bound."),
+			Map.entry(
+					"debian-13-full-3-defaults.json failover_again, run 1: the outage of 81.88 s is not within 19.8 to 42.5 s",
+					"No replica was left until a rewind ended. Formulas 13 give this case no bound."),
+			Map.entry(
+					"debian-13-full-3-defaults.json all_dark, run 1: the outage of 33.92 s is not within 2.2 to 30.4 s",
+					"Formulas 13 add the replica's own recovery."),
+			Map.entry(
 					"debian-13-full-8-preset-shop.json restart_all, run 1: The cluster was not healthy again within 240 s.",
 					"In the first run, a replica replayed past the fork from the archive. That run had no pg-ha-divergence.timer yet."),
 			Map.entry(
@@ -73,7 +85,7 @@ class RecordedEvidenceTests {
 	}
 
 	@Test
-	void theDefaultsAndEveryPresetWereMeasuredOnABusyDatabase() {
+	void theDefaultsAndEveryPresetWereMeasuredUnderLoad() {
 		Advisor advisor = new Advisor(EvidenceJudge.BOOK, RECORDINGS);
 		Stream.concat(Stream.of(Map.of("derive", "all")), EvidenceJudge.BOOK.presets().stream().map(Preset::answers))
 			.forEach((answers) -> {
@@ -98,6 +110,9 @@ class RecordedEvidenceTests {
 			.allSatisfy((evidence) -> {
 				for (Forecast forecast : Forecasts.of(advisor.evaluate(evidence.answers(), Map.of()).plan())) {
 					evidence.drill(forecast.scenario())
+						// A forecast without a bound only covers runs that count from the
+						// repair.
+						.filter((summary) -> !forecast.unbounded() || summary.drill().unbounded())
 						.ifPresent((summary) -> assertThat(summary.drill().runs()).filteredOn(Run::forecast)
 							.isNotEmpty()
 							.allMatch((run) -> run.outageSeconds() <= forecast.worst()));

@@ -135,7 +135,7 @@
 - id: two-sites-fail-over-by-decision
   only-with-playbooks: true
   when: { design: [simple, full], sites: [two], hosts: [two-and-witness, three, five, eight-or-more] }
-  then: { suggest: { message: "Two sites can't fail over to each other automatically.", change: "That takes a deciding vote from elsewhere. With these files, you switch sites with promote.yml, as described in STANDBY.md.", fix: { sites: two-and-witness } } }
+  then: { suggest: { message: "Two sites can't fail over to each other automatically.", change: "Without a witness at a third site, you switch to the standby cluster with promote.yml, as described in STANDBY.md.", fix: { sites: two-and-witness } } }
   because: With one etcd for both sites, one site would have the majority. If that site stops responding, the other site can't tell a site failure from a broken link.
   sources: [patroni-multi-dc, etcd-faq]
 - id: sites-share-their-layer-2

@@ -103,7 +103,7 @@ public final class Assessment {
 					WITNESS_POWEROFF, SLOW_READER ->
 				OptionalDouble.of(forecast.worst());
 			default -> OptionalDouble
-				.of((forecast.worst() < 1) ? forecast.worst() : reconnected + Math.ceil(Forecasts.POOL_BACK_OFF));
+				.of(forecast.onlyPauses() ? forecast.worst() : reconnected + Math.ceil(Forecasts.POOL_BACK_OFF));
 		};
 	}
 

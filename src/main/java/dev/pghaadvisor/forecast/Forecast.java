@@ -52,4 +52,12 @@ public record Forecast(Scenario scenario, Design design, double best, double exp
 				this.earlierFiles);
 	}
 
+	/**
+	 * Returns whether commits are at worst slow for a moment, so that no client
+	 * reconnects.
+	 */
+	public boolean onlyPauses() {
+		return this.worst < 2;
+	}
+
 }

@@ -69,7 +69,7 @@ public record Outlook(Message leaderFailure, Message dataLoss, Message switchove
 			return Message.of("outlook.until-repaired");
 		}
 		String none = (scenario == Scenario.ETCD_QUORUM_LOSS) ? "outlook.failsafe" : "outlook.none";
-		return (forecast.worst() < 1) ? Message.of(none)
+		return forecast.onlyPauses() ? Message.of(none)
 				: Message.of("outlook.seconds", Math.round(forecast.expected()), (long) Math.ceil(forecast.worst()));
 	}
 

@@ -139,6 +139,8 @@ final class Firefox implements WebSocket.Listener, AutoCloseable {
 		void open(String path) {
 			send("browsingContext.navigate",
 					Map.of("context", this.context, "url", this.site + path, "wait", "complete"));
+			// Firefox already replies at draft.js's replaceState, while the page loads.
+			waitForPage();
 		}
 
 		@Override

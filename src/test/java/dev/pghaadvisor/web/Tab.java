@@ -65,8 +65,12 @@ abstract class Tab {
 	/** Runs a script that leaves the page, and waits for the page that stays. */
 	void go(String script) {
 		run("window.shown = false; setTimeout(() => { " + script + " }, 50)");
-		waitUntil("window.shown && !document.body.inert");
+		waitForPage();
 		this.usedCache |= holds("window.cached");
+	}
+
+	void waitForPage() {
+		waitUntil("window.shown && !document.body.inert");
 	}
 
 	boolean usedCache() {

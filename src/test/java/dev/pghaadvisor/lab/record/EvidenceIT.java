@@ -1,6 +1,7 @@
 package dev.pghaadvisor.lab.record;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -78,6 +79,10 @@ class EvidenceIT {
 					.toList(), EvidenceFile.runs(known), (played) -> target.write(known, played));
 				assertThat(recording.runs()).isNotEmpty();
 				ReplacedDrills.removeFrom(file.file().getParent());
+				if (Files.notExists(file.file())) {
+					// Stored reports link to the replaced recording's name.
+					Files.move(target.file(), file.file());
+				}
 			}
 		}
 		stopwatch.total();

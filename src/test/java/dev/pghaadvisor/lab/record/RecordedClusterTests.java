@@ -78,9 +78,9 @@ class RecordedClusterTests {
 	private static final List<Scenario> FIRST = List.of(Scenario.values())
 		.subList(0, Scenario.RESTART_ALL.ordinal() + 1);
 
-	/** Scenarios recorded with and without TLS to measure the TLS overhead. */
-	private static final Set<Scenario> COMPARED = Set.of(Scenario.POSTGRES_CRASH, Scenario.LEADER_POWEROFF,
-			Scenario.LEADER_NETSPLIT, Scenario.SWITCHOVER);
+	/** The failures that a report lists. A preset only needs these. */
+	private static final Set<Scenario> LISTED = Set.of(Scenario.POSTGRES_CRASH, Scenario.LEADER_POWEROFF,
+			Scenario.LEADER_NETSPLIT, Scenario.SWITCHOVER, Scenario.REPLICA_POWEROFF);
 
 	/** Footprints that aren't in this set are tested in their own scenarios. */
 	private static final Set<Footprint> EARLY = Set.of(Footprint.SIMPLE_3, Footprint.FULL_3, Footprint.FULL_5,
@@ -115,7 +115,7 @@ class RecordedClusterTests {
 					&& files.stream()
 						.flatMap((file) -> file.drills().stream())
 						.anyMatch((drill) -> FIRST.stream()
-							.filter((scenario) -> !COMPARED.contains(scenario))
+							.filter((scenario) -> !LISTED.contains(scenario))
 							.anyMatch((scenario) -> scenario.id().equals(drill.scenario())));
 			if (recorded.altered().isEmpty() && first) {
 				Recording.drills(Forecasts.of(recorded.plan()))
@@ -169,7 +169,7 @@ class RecordedClusterTests {
 		return RECORDINGS.values()
 			.stream()
 			.anyMatch((other) -> !other.load().isEmpty() && other.isOfTheSameClusterAs(old)
-					&& runs(List.of(other), drill) >= 3);
+					&& runs(List.of(other), drill) >= Math.min(3, drill.runs()));
 	}
 
 	private static long runs(List<Evidence> files, Drill drilled) {

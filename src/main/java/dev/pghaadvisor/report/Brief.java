@@ -155,6 +155,11 @@ public record Brief(Report view) {
 		return rows.stream().sorted(Comparator.comparing((row) -> rarity(row, common))).limit(COMMON.size()).toList();
 	}
 
+	/** Whether {@link #commonFailures()} can list a cluster's failure. */
+	static boolean isCommon(Scenario scenario) {
+		return COMMON.contains(scenario) || scenario == Scenario.SITE_CUT;
+	}
+
 	/** Reports before schema 16 also show a column without measurements. */
 	public boolean showsMeasurements() {
 		return this.view.opening() == null || commonFailures().stream()

@@ -49,8 +49,10 @@ final class Sides {
 
 	/** The outage's tile already says so if its own runs are from an earlier release. */
 	private static Message whose(DesignForecast forecast) {
-		boolean unsaid = !forecast.leaderFailure().earlierFiles()
-				&& forecast.forecasts().stream().anyMatch((one) -> one.earlierFiles() && !one.runs().isEmpty());
+		boolean unsaid = !forecast.leaderFailure().earlierFiles() && forecast.forecasts()
+			.stream()
+			.filter((one) -> Brief.isCommon(one.scenario()))
+			.anyMatch((one) -> one.earlierFiles() && !one.runs().isEmpty());
 		boolean measured = forecast.forecasts().stream().anyMatch((one) -> !one.runs().isEmpty());
 		return Message.of(measured ? "outage.whose" : "outage.whose-unmeasured")
 			.then(unsaid ? Message.of("outage.earlier-release") : Message.NONE);

@@ -13,6 +13,7 @@ import dev.pghaadvisor.advice.CurrentFigures;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
+import dev.pghaadvisor.forecast.evidence.EvidenceTable;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.forecast.evidence.Timers;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -169,6 +170,17 @@ class RecordedEvidenceTests {
 	@Test
 	void acceptsRunsWithinTheForecast() throws IOException {
 		assertThat(new EvidenceJudge(SIMPLE, fitting(UnaryOperator.identity()), Map.of()).complaints()).isEmpty();
+	}
+
+	@Test
+	void theTableMarksOnlyADrillThatExceededItsForecast() throws IOException {
+		Evidence evidence = fitting((drill) -> {
+			double outage = drill.scenario().equals("switchover") ? drill.forecast().worst() + 1 : 0;
+			return with(drill, (run) -> run(run, outage, 0, 0, 1, 0, List.of()));
+		});
+		assertThat(EvidenceTable.of(SIMPLE, evidence).rows()).filteredOn(EvidenceTable.Row::exceededForecast)
+			.extracting(EvidenceTable.Row::scenario)
+			.containsExactly(Scenario.SWITCHOVER.title());
 	}
 
 	@Test

@@ -4,6 +4,9 @@ import java.util.Map;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.bundle.Sample;
+import dev.pghaadvisor.rules.RuleBook;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,6 +24,15 @@ class SidesTests {
 				Map.of());
 		assertThat(Sides.of(recommendation)).extracting(ReportView.Side::hosts).containsExactly(own, other);
 		assertThat(Sides.of(recommendation).get(1).parts()).contains(etcd);
+	}
+
+	/** Only rarer failures can be older, and the details label each of those. */
+	@Test
+	void aPresetsCommonFailuresNeedNoNoteAboutEarlierTests() {
+		assertThat(RuleBook.bundled().presets()).isNotEmpty().allSatisfy((preset) -> {
+			Recommendation recommendation = Sample.DEFAULT.with(preset.answers(), Map.of()).recommendation();
+			assertThat(Sides.of(recommendation).get(0).whose()).doesNotContain("earlier release");
+		});
 	}
 
 }

@@ -78,6 +78,11 @@ public record DrillSummary(Evidence.Drill drill) {
 		return median(Run::forecast);
 	}
 
+	/** Whether a run took longer than the worst case that was forecast for it. */
+	boolean exceededForecast() {
+		return outages(Run::forecast).anyMatch((seconds) -> seconds > this.drill.forecast().worst());
+	}
+
 	/** The highest number of read-only errors in any run. */
 	public int readOnlyErrors() {
 		return (int) most(Run::readOnlyErrors);

@@ -64,8 +64,10 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 	 * or more lines
 	 * @param failedRuns a summary of the failed runs, or empty if all checks passed
 	 * @param broken the failed checks
+	 * @param exceededForecast whether a run took longer than the row's worst case
 	 */
-	public record Row(String scenario, List<List<String>> cells, String failedRuns, List<String> broken) {
+	public record Row(String scenario, List<List<String>> cells, String failedRuns, List<String> broken,
+			boolean exceededForecast) {
 
 		public Row {
 			cells = List.copyOf(cells);
@@ -159,7 +161,7 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 						List.of(seconds(drill.twoWritableLeadersSeconds())), List.of(seconds(drill.rejoinedSeconds()))),
 				(drill.failedRuns() == 0) ? ""
 						: drill.failedRuns() + " of " + DrillSummary.count(drill.runs(), "run") + " failed",
-				drill.broken());
+				drill.broken(), asShipped && drill.exceededForecast());
 	}
 
 	private static String seconds(double value) {

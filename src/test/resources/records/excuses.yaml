@@ -54,5 +54,5 @@ idle 2027-01-02T11:10:20Z SuiteIT:
   cause: The suite's answers.yaml had no answers, so no host was booted.
   fixed: "d2a59f09"
 secrets-script 2027-01-02T11:27:11Z 04-new-passphrase:
-  cause: The script listed the new backups without naming the stanza, which the backup host refuses.
+  cause: The test listed the new backups without naming the stanza, which the backup host refuses.
   fixed: "e957f2c0"

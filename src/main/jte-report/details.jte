@@ -1,4 +1,5 @@
 @import dev.pghaadvisor.report.ReportView
+@import dev.pghaadvisor.text.Messages
 @import static dev.pghaadvisor.report.Markdown.*
 @param ReportView view
 !{var brief = view.brief();}
@@ -54,7 +55,8 @@ ${text(view.rebuild())}
 | If | Usually | At most | How | Clients see | Evidence |
 | --- | --- | --- | --- | --- | --- |
 @for(var outage : side.forecasts())
-| ${text(outage.title())} | ${outage.unbounded() ? "until someone fixes it" : outage.figures().usually()} | ${outage.unbounded() ? "until someone fixes it" : outage.figures().atMost()} | ${text(outage.how())} | ${text(outage.clientSees())} | ${text(outage.evidence())} |
+!{var until = outage.waitsForRewind() ? Messages.text("outage.until-rejoined") : "until someone fixes it";}
+| ${text(outage.title())} | ${outage.unbounded() ? until : outage.figures().usually()} | ${outage.unbounded() ? until : outage.figures().atMost()} | ${text(outage.how())} | ${text(outage.clientSees())} | ${text(outage.evidence())} |
 @endfor
 
 @if(!side.forecasts().isEmpty())

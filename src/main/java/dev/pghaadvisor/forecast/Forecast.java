@@ -46,6 +46,11 @@ public record Forecast(Scenario scenario, Design design, double best, double exp
 				this.clientSees, this.lanes, this.how, other, recording, runs, earlierFiles);
 	}
 
+	/** Returns whether the outage has no bound, although Patroni ends it by itself. */
+	public boolean waitsForRewind() {
+		return this.unbounded && this.scenario == Scenario.FAILOVER_AGAIN;
+	}
+
 	Forecast noting(String more) {
 		return new Forecast(this.scenario, this.design, this.best, this.expected, this.worst, this.unbounded,
 				this.clientSees, this.lanes, this.how + " " + more, this.evidence, this.recording, this.runs,

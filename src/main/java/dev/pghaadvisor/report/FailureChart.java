@@ -10,6 +10,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 import dev.pghaadvisor.forecast.Scenario;
+import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -174,14 +175,22 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 
 		/** Formats the longest outage. */
 		public String most() {
-			return (this.outage == null) ? "–"
-					: this.outage.unbounded() ? "until fixed" : this.outage.figures().atMost();
+			if (this.outage == null) {
+				return "–";
+			}
+			if (this.outage.waitsForRewind()) {
+				return Messages.text("outage.until-rejoined");
+			}
+			return this.outage.unbounded() ? "until fixed" : this.outage.figures().atMost();
 		}
 
 		/** Formats the range from the shortest outage to the longest. */
 		public String span() {
 			if (this.outage == null || this.outage.figures().boundSeconds() == 0) {
 				return "No outage";
+			}
+			if (this.outage.waitsForRewind()) {
+				return Messages.text("outage.until-rejoined.lead");
 			}
 			return (this.outage.unbounded() ? "Until someone fixes it, and then " : "") + this.outage.figures().range();
 		}

@@ -13,11 +13,13 @@ import io.swagger.v3.oas.annotations.media.Schema;
  * schema version 3
  * @param lanes expected client timelines. Absent from reports up to schema version 4
  * @param figures the times that are shown (since schema 13)
+ * @param waitsForRewind whether an unbounded outage ends without a repair (since schema
+ * 18)
  */
 @Schema(name = "Span")
 public record Outage(String scenario, String title, double best, double expected, double worst, boolean unbounded,
 		String clientSees, String how, String evidence, String recording, List<Run> runs, List<Expected> lanes,
-		OutageFigures figures) {
+		OutageFigures figures, Boolean waitsForRewind) {
 
 	/** Fills in the fields that older stored reports lack. */
 	public Outage {
@@ -25,6 +27,7 @@ public record Outage(String scenario, String title, double best, double expected
 		runs = ReportView.orEmpty(runs);
 		lanes = ReportView.orEmpty(lanes);
 		figures = (figures != null) ? figures : EarlierReports.figures(best, expected, worst);
+		waitsForRewind = Boolean.TRUE.equals(waitsForRewind);
 	}
 
 	/**

@@ -145,7 +145,7 @@ final class Sides {
 					.stream()
 					.map((lane) -> new Outage.Expected(lane.client(), lane.lane().toString()))
 					.toList(),
-				OutageFigures.of(forecast, cluster));
+				OutageFigures.of(forecast, cluster), forecast.waitsForRewind());
 	}
 
 }

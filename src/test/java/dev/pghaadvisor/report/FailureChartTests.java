@@ -25,7 +25,7 @@ class FailureChartTests {
 	@Test
 	void aLongDelayByQueriesDoesNotSqueezeTheChart() {
 		FailureChart chart = failures(new Outage(POWEROFF, "", 10, 20, 40, false, "", "", "", "", List.of(), List.of(),
-				new OutageFigures(3648, "20 s", "3648 s", "10 to 3648 s", "")));
+				new OutageFigures(3648, "20 s", "3648 s", "10 to 3648 s", ""), false));
 		assertThat(chart.ticks()).hasSize(5);
 		assertThat(chart.rows().get(0).bands().get(0).most()).isEqualTo("3648 s");
 	}
@@ -36,6 +36,24 @@ class FailureChartTests {
 		assertThat(band.most()).isEqualTo("until fixed");
 		assertThat(band.width()).isEqualTo("100%");
 		assertThat(band.runs("transaction")).isEmpty();
+	}
+
+	@Test
+	void aSecondFailoverWaitsForPatroniInsteadOfAPerson() {
+		FailureChart.Band band = failures(
+				new Outage("failover_again", "", 1, 2, 3, true, "", "", "", "", List.of(), List.of(), null, true))
+			.rows()
+			.get(0)
+			.bands()
+			.get(0);
+		assertThat(band.most()).isEqualTo("until rewound");
+		assertThat(band.span()).isEqualTo("Until Patroni has rewound a former leader");
+	}
+
+	@Test
+	void aSecondFailoverInAnEarlierReportKeepsItsWords() {
+		FailureChart.Band band = failures(outage("failover_again", 1, 2, 3, true)).rows().get(0).bands().get(0);
+		assertThat(band.most()).isEqualTo("until fixed");
 	}
 
 	@Test
@@ -84,7 +102,7 @@ class FailureChartTests {
 		return new Outage(scenario, scenario, best, expected, worst, unbounded, "", "", "", "",
 				List.of(new Outage.Run("transaction", 20, 0, ""),
 						new Outage.Run("transaction", 30, 2, "works 1.0, hangs 30.0, works 55.0")),
-				List.of(new Outage.Expected("session", "hangs 20.0, works 99.0")), null);
+				List.of(new Outage.Expected("session", "hangs 20.0, works 99.0")), null, null);
 	}
 
 }

@@ -47,7 +47,8 @@ public record DrillSummary(Evidence.Drill drill) {
 	/** Updates the wording of older recordings. */
 	private static String today(String recorded) {
 		return recorded.replace("acknowledged writes are missing", "committed transactions were lost")
-			.replace("writes were told that the server only reads", "writes reached a read-only server");
+			.replace("writes were told that the server only reads", "writes reached a read-only server")
+			.replaceFirst("^1 writes ", "1 write ");
 	}
 
 	/** The clients that took part in the drill. */

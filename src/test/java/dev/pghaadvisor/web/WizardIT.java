@@ -76,6 +76,24 @@ class WizardIT extends BrowserTest {
 
 	@Test
 	@Exhaustive
+	void aLateUpdateWithHostsIgnoresTheStepThatHasTheFocus() {
+		Page page = open(desktop());
+		page.navigate("/advice");
+		enterHosts(page);
+		page.locator("#hosts-0-address").fill("198.51.100.7");
+		page.getByText("1. Questions").click();
+		page.waitForFunction("document.querySelector('#questions') && document.readyState === 'complete'");
+		page.getByText("2. Recommendation").focus();
+
+		Response update = page.waitForResponse((response) -> response.request().headers().containsKey("hx-request"),
+				() -> page.dispatchEvent("#questions", "change"));
+
+		assertThat(update.request().method()).isEqualTo("POST");
+		assertThat(update.status()).isEqualTo(200);
+	}
+
+	@Test
+	@Exhaustive
 	void createsABundleForThreeRealHostsWithNineInputs() {
 		Page page = open(desktop().setAcceptDownloads(true));
 		page.navigate("/");

@@ -29,6 +29,9 @@
 		<commons-compress.version>1.28.0</commons-compress.version>
 		<bucket4j.version>8.21.0</bucket4j.version>
 		<error-prone.version>2.54.0</error-prone.version>
+		<!-- H2 2.5.250 and 2.5.252 can lose synced commits in a crash, because the file's header names the previous
+		     chunk (RandomAccessStore.writeChunk). OnDiskTests shows whether a newer version is safe. -->
+		<h2.version>2.4.240</h2.version>
 		<htmx.version>2.0.10</htmx.version>
 		<java-diff-utils.version>4.18</java-diff-utils.version>
 		<jte.version>3.2.5</jte.version>

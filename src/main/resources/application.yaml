@@ -14,6 +14,7 @@ spring:
       # H2 shuts down when its disk fills up, but still reports its connections as valid. Only a query detects
       # the failure.
       connection-test-query: select 1
+      exception-override-class-name: dev.pghaadvisor.store.ClosedStore
   data:
     jpa:
       repositories:

@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionCallback;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
@@ -25,9 +27,25 @@ final class OnDisk extends TransactionTemplate {
 
 	@Override
 	public <T extends @Nullable Object> T execute(TransactionCallback<T> action) {
-		T result = super.execute(action);
-		this.store.sql("CHECKPOINT SYNC").update();
-		return result;
+		return super.execute((status) -> {
+			T result = action.doInTransaction(status);
+			TransactionSynchronizationManager.registerSynchronization(new Sync(this.store));
+			return result;
+		});
+	}
+
+	/**
+	 * Syncs on the transaction's own connection. A commit writes nothing if another
+	 * request's error has just closed the store (H2, MVStore.store), and a new connection
+	 * would hide that by reopening it.
+	 */
+	private record Sync(JdbcClient store) implements TransactionSynchronization {
+
+		@Override
+		public void afterCommit() {
+			this.store.sql("CHECKPOINT SYNC").update();
+		}
+
 	}
 
 }

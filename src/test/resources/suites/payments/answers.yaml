@@ -1,4 +1,4 @@
-# Cuts the power of the leader and another database host at once, on the five hosts of the Payments preset.
+# Cuts the power of the leader and another database host at once, on five hosts with strict quorum commit.
 answers:
   criticality: mission-critical
   availability: "99.99"

@@ -235,10 +235,10 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 
 		/**
 		 * Returns each client's recorded timeline, or the forecast if nothing was
-		 * recorded.
+		 * recorded. The axis ends before the wait for a rewind begins, so that has none.
 		 */
 		public List<ClientLane> lanes() {
-			return (this.outage == null) ? List.of()
+			return (this.outage == null || this.outage.waitsForRewind()) ? List.of()
 					: recorded() ? ClientLane.recorded(this.outage.runs(), this.seconds)
 							: ClientLane.expected(this.outage.lanes(), this.seconds);
 		}

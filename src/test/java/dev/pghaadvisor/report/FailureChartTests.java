@@ -40,14 +40,16 @@ class FailureChartTests {
 
 	@Test
 	void aSecondFailoverWaitsForPatroniInsteadOfAPerson() {
-		FailureChart.Band band = failures(
-				new Outage("failover_again", "", 1, 2, 3, true, "", "", "", "", List.of(), List.of(), null, true))
+		FailureChart.Band band = failures(new Outage("failover_again", "", 1, 2, 3, true, "", "", "", "",
+				List.of(new Outage.Run("transaction", 82, 0, "hangs 26.0, works 90.0, hangs 172.0")), List.of(), null,
+				true))
 			.rows()
 			.get(0)
 			.bands()
 			.get(0);
 		assertThat(band.most()).isEqualTo("until rewound");
 		assertThat(band.span()).isEqualTo("Until Patroni has rewound a former leader");
+		assertThat(band.lanes()).isEmpty();
 	}
 
 	@Test

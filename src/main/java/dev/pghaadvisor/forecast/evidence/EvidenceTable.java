@@ -35,14 +35,10 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 							+ "might need up to " + Math.round(Forecasts.POOL_BACK_OFF) + " s more."),
 			new Fact("reader", "An application that reads through the read port, if there is one."),
 			new Fact("Outage", "The longest gap between successful requests."),
-			new Fact("Read-only errors",
-					"The number and duration of read-only errors (25006) for one client in the worst run."),
+			new Fact("Read-only errors", Messages.text("evidence.term.read-only")),
 			new Fact("Longest hang", "The longest wait for a response."),
 			new Fact("Lost transactions", "Total committed transactions lost across all runs."),
-			new Fact("VIP holders",
-					"The highest number of hosts that had the VIP simultaneously. A duplicate VIP is harmless "
-							+ "while the original host is isolated, paused or not running Keepalived. A duplicate VIP is "
-							+ "always harmless in the full design, because HAProxy forwards to the leader from either host."),
+			new Fact("VIP holders", Messages.text("evidence.term.vip-holders")),
 			new Fact("Two writable leaders", "Time during which two servers accepted writes through the entry point."),
 			new Fact("All members back", "The longest time from the repair until every member was healthy again."));
 

@@ -26,6 +26,7 @@ answers() {
 
 waiting() { find "$wal/archive_status" -name '*.ready' | wc -l; }
 is_calm() { [ "$(waiting)" -le 4 ]; }
+newest_timeline() { find "$wal/" -maxdepth 1 -name '????????.history' -printf '%.8f\n' | LC_ALL=C sort | tail -n 1; }
 serving() { grep -qs '^ready' "$wal/../postmaster.pid"; }
 
 # send PATH: archives a file that isn't in the queue.
@@ -40,6 +41,7 @@ send() {
 	return "$code"
 }
 
+@template.backups.wal_forks()
 @template.backups.wal_conflicts(host = host)
 @template.backups.wal_inherited()
 ### PostgreSQL's commands
@@ -67,7 +69,7 @@ case $1 in
 push)
 	name=$(basename "$2")
 	wal=$(realpath -s "$(dirname "$2")")
-	current=$(find "$wal/" -maxdepth 1 -name '????????.history' -printf '%.8f\n' | LC_ALL=C sort | tail -n 1)
+	current=$(newest_timeline)
 	if [ -z "$current" ]; then
 		# The first timeline inherits nothing.
 		current=1
@@ -128,7 +130,20 @@ get)
 	@endif
 	if answers; then
 		timeout 10 pgbackrest --stanza=$stanza archive-get "$2" "$3"
-		case $? in 0) ${Backups.guardsElections(host) ? "[ -z \"$reach\" ] || touch $state/catching-up; " : ""}exit 0 ;; 1) exit 1 ;; esac
+		case $? in
+		0)
+			if passes_fork "$2" "$3"; then
+				rm -f "$3"
+				echo "The next timeline forks inside $2, so this replica waits for that timeline's copy." >&2
+				exit 1
+			fi
+			@if(Backups.guardsElections(host))
+			[ -z "$reach" ] || touch $state/catching-up
+			@endif
+			exit 0
+			;;
+		1) exit 1 ;;
+		esac
 	fi
 	touch $state/down
 	exit 1

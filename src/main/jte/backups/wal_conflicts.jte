@@ -11,8 +11,8 @@ leftover() {
 	timeline=$((0x$(echo "$1" | cut -c1-8)))
 	[ $timeline -lt $((0x$current)) ] || return 1
 	# A restore skips abandoned timelines, and reads the file with the fork from the next timeline.
-	fork=$(awk -v timeline=$timeline '$1 == timeline { sub("/", " * 4294967296 + 0x", $2); print "0x" $2 }' "$wal/$current.history") || return 2
-	end=$((0x$(echo "$1" | cut -c9-16) * 4294967296 + (0x$(echo "$1" | cut -c17-24) + 1) * $(wc -c <"$wal/$1")))
+	fork=$(fork_of "$1") || return 2
+	end=$(end_of "$1" "$wal/$1")
 	# shellcheck disable=SC2004
 	[ -n "$fork" ] && [ $end -le $(($fork)) ] || return 0
 	# Before the fork, the repository's copy must have every record of this one. Their padding can differ.

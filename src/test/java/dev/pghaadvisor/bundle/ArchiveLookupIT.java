@@ -18,6 +18,8 @@ import dev.pghaadvisor.support.TimeLimited;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -45,7 +47,8 @@ class ArchiveLookupIT {
 						.replace(Backups.STATE, ".")
 						.replace("/usr/local/sbin/", "./"));
 		}
-		program("pgbackrest", "#!/bin/sh\ncase $3 in *FF) exit 1 ;; esac");
+		program("pgbackrest", "#!/bin/sh\ncase $3 in *FF) exit 1 ;; esac\n[ $2 != archive-get ] || truncate -s 16M $4");
+		Files.createDirectory(this.folder.resolve("pg_wal"));
 		// The other replica has replayed segment 1/05 of timeline 10, and one byte more.
 		program("curl", """
 				#!/bin/sh
@@ -79,6 +82,20 @@ class ArchiveLookupIT {
 		Files.setLastModifiedTime(this.folder.resolve("asked/" + wanted),
 				FileTime.from(Instant.now().minusSeconds(61)));
 		assertThat(List.of(wanted, "0000000A0000000100000011")).allMatch(this::fetches);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "1/50000718", "1/50000000", "1/50FFFFF8" })
+	void aReplicaTakesTheFileWithAForkOnlyFromTheNextTimeline(String fork) throws IOException {
+		Files.writeString(this.folder.resolve("postmaster.pid"), "7\nstarting\n");
+		Files.writeString(this.folder.resolve("pg_wal/0000000B.history"),
+				"9\t1/200000A0\tno recovery target specified\n\n10\t" + fork + "\tno recovery target specified\n");
+
+		assertThat(List.of("00000009000000010000001F", "0000000A0000000100000020", "0000000A000000010000004F",
+				"0000000B0000000100000050", "0000000A.history"))
+			.allMatch(this::fetches);
+		assertThat(List.of("000000090000000100000020", "0000000A0000000100000050")).noneMatch(this::fetches);
+		assertThat(this.folder.resolve("file")).doesNotExist();
 	}
 
 	private boolean fetches(String name) {

@@ -56,3 +56,6 @@ idle 2027-01-02T11:10:20Z SuiteIT:
 secrets-script 2027-01-02T11:27:11Z 04-new-passphrase:
   cause: The test listed the new backups without naming the stanza, which the backup host refuses.
   fixed: "e957f2c0"
+restore-ansible 2027-01-03T10:27:34Z 07-members:
+  cause: A replica that was rebuilt just after two failovers took the former leader's copy of the WAL file with the fork. It replayed a discarded commit, and never streamed again.
+  fixed: "3d7dec21"

@@ -14,7 +14,7 @@ leftover() {
 	fork=$(fork_of "$1") || return 2
 	end=$(end_of "$1" "$wal/$1")
 	# shellcheck disable=SC2004
-	[ -n "$fork" ] && [ $end -le $(($fork)) ] || return 0
+	[ -n "$fork" ] && [ "$end" -le $(($fork)) ] || return 0
 	# Before the fork, the repository's copy must have every record of this one. Their padding can differ.
 	work=$state/compared
 	rm -rf $work && mkdir $work && cp "$wal/$1" $work || return 2

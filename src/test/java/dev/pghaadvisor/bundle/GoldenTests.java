@@ -35,7 +35,7 @@ class GoldenTests {
 
 	private static final Path GOLDENS = Path.of("src", "test", "resources", "goldens");
 
-	private static final List<Sample> IN_FULL = List.of(Persona.MONITORING.sample(), Persona.SHOP.sample());
+	private static final List<Sample> IN_FULL = List.of(Persona.MONITORING.sample(), Sample.DEFAULT);
 
 	private static final Pattern FURTHER_HOST = Pattern.compile("[^/]+/hosts/[a-z]+[2-9]/.*");
 

@@ -44,6 +44,7 @@ def server(*databases: Row) -> Row:
         "reserved": ["user"],
         "first_role": "postgres",
         "clients": 1,
+        "senders": 0,
         "refuses_subscribers": "",
         "superuser": True,
         "version": 17,
@@ -85,6 +86,20 @@ class CheckTests(unittest.TestCase):
 
     def test_the_same_system_is_copied_physically(self) -> None:
         self.chooses("physical")
+
+    def test_the_wal_limit_grows_with_the_data(self) -> None:
+        self.host["free"], self.shop["bytes"] = 9000 * GB, 3000 * GB
+        self.chooses("physical", "of 2048 MB. For a busy source of this size, set 750GB")
+        self.set("max_slot_wal_keep_size", "-1")
+        self.refuses("max_slot_wal_keep_size = '750GB'")
+        self.shop["bytes"] = GB
+        self.refuses("max_slot_wal_keep_size = '10GB'")
+
+    def test_applications_and_replicas_keep_their_connections(self) -> None:
+        self.source["senders"] = 8
+        self.refuses("SET max_wal_senders", "logical")
+        self.set("superuser_reserved_connections", "3")
+        self.refuses("only has 6 free", "dump")
 
     def test_another_version_is_copied_logically_or_dumped_if_it_is_small(self) -> None:
         self.source["version"] = 15

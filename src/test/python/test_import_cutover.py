@@ -6,6 +6,7 @@ from support import HostTest
 
 from pg_ha import import_cutover, import_logical, import_physical, import_record, import_source, import_survey, servers
 from pg_ha.import_record import state
+from pg_ha.import_waiting import behind
 from pg_ha.system import Failure
 
 
@@ -79,8 +80,17 @@ class CutoverTests(ImportTest):
 
 class ProofTests(ImportTest):
     def test_a_missing_slot_proves_nothing(self) -> None:
-        self.source.value.return_value = 0
-        self.assertRaisesRegex(Failure, "dropped a slot", import_logical.catch_up, self.source, 0)
+        self.source.column.return_value = []
+        self.assertRaisesRegex(Failure, "dropped a slot", behind, self.source, "0/1")
+
+    def test_the_cutover_waits_while_the_cluster_gains_on_the_source(self) -> None:
+        clock = self.replace(import_cutover, "time").monotonic
+        catch_up = mock.Mock()
+        clock.side_effect = [0, 9000, 0, 300, 0, 10]
+        import_cutover.get_close(catch_up)
+        self.assertEqual(catch_up.call_count, 3)
+        clock.side_effect = [0, 300, 0, 400]
+        self.assertRaisesRegex(Failure, "writes faster.* 400 s behind", import_cutover.get_close, catch_up)
 
     def test_a_failover_can_lose_rows_that_the_source_will_not_resend(self) -> None:
         state.update(timeline="00000001")

@@ -36,10 +36,12 @@ The check only reads. It chooses the method and lists what to change on the sour
 
     ansible-playbook import.yml -e stage=copy
 
-Applications keep using the source. The cluster then follows it until you cut over, and `-e stage=status` shows the lag and any replication errors. The source keeps WAL for the copy, up to its `max_slot_wal_keep_size`. Beyond that, the copy fails instead of filling the disk.
+Applications keep using the source. The cluster then follows it until you cut over, and `-e stage=status` shows the lag and any replication errors. The source keeps WAL for the copy, up to its `max_slot_wal_keep_size`. Beyond that, the copy fails instead of filling the disk. In a logical copy, that limit must hold all the WAL that the source writes while its largest table is copied. The check suggests a quarter of the data's size, which assumes 5 MB/s of WAL and a copy at 20 MB/s.
+
+The playbook shows its progress, and waits for as long as the copy advances. It stops with the cause if a slot is lost, if errors repeat, or after ten minutes without progress. If the connection to the source breaks, a logical copy repeats the unfinished tables by itself. `pg_basebackup` and `pg_dump` can't resume, so they start from the beginning when you run the stage again.
 
 - **Physical:** the playbook adds the role `replicator` to the source, and replaces the empty cluster with a standby cluster. Until the cutover, replication connections don't verify certificates, backups fail, and `site.yml` refuses to run.
-- **Logical:** don't add tables, and don't switch the cluster over or restart its leader. You would have to copy again. Make any other schema change on both sides. Don't drop a key, because updates of that table would fail on the source.
+- **Logical:** don't add tables, and don't switch the cluster over or restart its leader. You would have to copy again. Make any other schema change on both sides. Don't drop a key, because updates of that table would fail on the source. A source can be silent for minutes while it decodes a large transaction, so the leader's `wal_receiver_timeout` is off until the cutover or `stage=back`. Replicas and backups don't inherit that.
 - **Dump:** this stage rehearses the dump with all rows, and tells you how long that took. The cutover dumps them again.
 
 ## 3. Cut over
@@ -48,9 +50,9 @@ First stop any job that connects as a superuser, because nothing keeps it from w
 
     ansible-playbook import.yml -e stage=cutover -e really=yes
 
-After a logical copy, the playbook first compares every table while applications keep using the source. That reads all data on both sides, so allow time for it. Writes to a large or busy table pause briefly before it is read, for up to 5 s per attempt.
+If the cluster is behind, the playbook waits until it is within 20 s of the source, and refuses if the source writes faster than the cluster follows. After a logical copy, it then compares every table while applications keep using the source. That reads all data on both sides, so allow time for it. Writes to a large or busy table pause briefly before it is read, for up to 5 s per attempt.
 
-The playbook makes the source's databases read-only, refuses new connections to them and ends their sessions. It then proves that everything has arrived, and opens the cluster.${cluster.addOns().backedUp() ? " It ends with a full backup." : " This bundle has no backups, so take one yourself."} The result says what wasn't compared. If the proof fails, the playbook reopens the source, or tells you that it couldn't.
+The playbook makes the source's databases read-only, refuses new connections to them and ends their sessions. It then proves that everything has arrived, and opens the cluster.${cluster.addOns().backedUp() ? " It ends with a full backup." : " This bundle has no backups, so take one yourself."} The result says what wasn't compared. If the proof fails, or replication stands still for 60 s, the playbook reopens the source, or tells you that it couldn't.
 
 After a logical copy, materialized views are refreshed before the source closes. Those with a unique index are refreshed again once the cluster is open. The result lists the others.
 
@@ -99,6 +101,8 @@ Neither command changes the source. If you use it again after a cutover has clos
     SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE starts_with(slot_name, 'pg_ha_import');
     DROP PUBLICATION IF EXISTS pg_ha_import;
 
+An unfinished logical copy can also leave up to two slots named `pg_*_sync_*`. Drop them too, unless they belong to another subscriber.
+
 ## Roles
 
 - **`importedRoles`** lets the source's roles in, also through PgBouncer. Their `pg_hba` lines use `md5`, which means SCRAM unless the role still has an MD5 password. PgBouncer accepts no role with `SUPERUSER` or `REPLICATION`.
@@ -110,7 +114,7 @@ Neither command changes the source. If you use it again after a cutover has clos
 
 | methods | refused |
 |---|---|
-| all | users who couldn't log in, the end of WAL archiving, prepared transactions that stay open, a lower `max_prepared_transactions`, and roles that would gain rights |
+| all | a source with fewer than seven free connections, users who couldn't log in, the end of WAL archiving, prepared transactions that stay open, a lower `max_prepared_transactions`, and roles that would gain rights |
 | physical | extension versions or libraries that a host lacks, unlogged sequences, another block or WAL segment size, and a first superuser that isn't `postgres` |
 | logical | generated columns in a replica identity, `REPLICA IDENTITY FULL` with a type such as `json`, `ALWAYS` and `REPLICA` triggers, `NOT VALID` constraints that old rows might violate, and a login that can't replicate or publish |
 | logical and dump | functions that need a `search_path` in indexes, constraints, generated columns or materialized views. Also rows that the login can't read, parts of extensions that pg_dump leaves out, newer extensions than the hosts have, TimescaleDB, and event triggers that the import can't keep from firing |

@@ -5,6 +5,7 @@ CLUSTER_BIN names the folder with PostgreSQL's programs. SOURCE_BIN can name ano
 
 import atexit
 import contextlib
+import copy
 import functools
 import io
 import json
@@ -63,6 +64,18 @@ class Postgres:
         atexit.register(self.stop)
         self.start()
 
+    def standby(self, setting: str) -> "Postgres":
+        """Starts a replica that only listens on its own socket."""
+        other = copy.copy(self)
+        other.folder = other.data = self.folder / "standby"
+        login = f"host=127.0.0.1 port={self.port} user=postgres"
+        login = psycopg2.extensions.make_dsn(login, password=PASSWORD)
+        self.run("pg_basebackup", "-RN", "--checkpoint=fast", "-d", login, "-D", other.data)
+        with (other.data / "postgresql.conf").open("a") as file:
+            file.write(f"listen_addresses = ''\nunix_socket_directories = '{other.folder}'\n{setting}\n")
+        other.start()
+        return other
+
     def run(self, program: str, *words: str | Path) -> str:
         return subprocess.check_output([self.bin / program, *words], text=True, **AS_USER)
 
@@ -95,14 +108,15 @@ class Postgres:
 
     def clear(self) -> None:
         sql = functools.partial(self.sql, database="postgres")
-        if sql("SELECT 1 FROM pg_subscription"):
-            self.sql("DROP EVENT TRIGGER IF EXISTS log_ddl")
+        for database in sql("SELECT datname FROM pg_subscription JOIN pg_database d ON d.oid = subdbid"):
+            self.sql("DROP EVENT TRIGGER IF EXISTS log_ddl", database)
             for change in ("DISABLE", "SET (slot_name = NONE)"):
-                self.sql(f"ALTER SUBSCRIPTION pg_ha_import {change}")
-            self.sql("DROP SUBSCRIPTION pg_ha_import")
-        others = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = 'shop'"
+                self.sql(f"ALTER SUBSCRIPTION pg_ha_import {change}", database)
+            self.sql("DROP SUBSCRIPTION pg_ha_import", database)
+        others = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname ~ '^shop'"
         until("the sessions to end", 60, lambda: not sql(others))
-        sql("DROP DATABASE IF EXISTS shop")
+        for database in sql("SELECT datname FROM pg_database WHERE datname ~ '^shop'"):
+            sql(f"DROP DATABASE {database}")
         sql("ALTER ROLE ALL RESET ALL")
         if roles := sql("SELECT rolname FROM pg_roles WHERE oid >= 16384 AND rolname <> 'app'"):
             sql(f"DROP ROLE {', '.join(map(quoted, roles))}")
@@ -162,6 +176,20 @@ class ServersTest(HostTest):
 
     def set(self, owner: object, name: str, value: object) -> None:
         self.enterContext(mock.patch.object(owner, name, value))
+
+    def configure(self, server: Postgres, **settings: object) -> None:
+        """Restarts a server with other settings, until the test ends."""
+        file = server.data / "postgresql.conf"
+
+        def restart(text: str) -> None:
+            file.write_text(text)
+            server.stop()
+            server.start()
+
+        self.addCleanup(restart, file.read_text())
+        self.addCleanup(self.source.clear)
+        self.addCleanup(self.cluster.clear)
+        restart(file.read_text() + "".join(f"{name} = '{value}'\n" for name, value in settings.items()))
 
     def admit(self, hba: str) -> None:
         (self.cluster.data / "pg_hba.conf").write_text(hba)

@@ -12,9 +12,10 @@
   changed_when: true
 
 - name: Start that member first
-  ansible.builtin.command: /usr/local/sbin/pg-ha-import lead
+  ansible.builtin.include_tasks: import-step.yml
+  vars:
+    import_verb: lead
   when: inventory_hostname == worker
-  changed_when: true
 
 - name: Start the other members, which clone it
   ansible.builtin.command: systemctl enable --now patroni.service

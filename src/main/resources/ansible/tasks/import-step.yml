@@ -16,5 +16,5 @@
 
 - name: Keep the result
   ansible.builtin.set_fact:
-    result: "{{ finished.stdout }}"
+    result: "{{ finished.stdout or result | default('') }}"
     rounds: 0

@@ -1,6 +1,7 @@
 """Decides from two surveys which methods can import a server without losing data, and what must change first."""
 
 import hashlib
+import math
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
@@ -8,13 +9,15 @@ from typing import NamedTuple
 
 from pg_ha import import_answers, scram
 from pg_ha.cluster import NOT_LESS_THAN_THE_LEADER
-from pg_ha.servers import NAME, Row
+from pg_ha.servers import MOST_CONNECTIONS, NAME, Row
 
 METHODS = ("physical", "logical", "dump")
 THROUGH_SQL = ("logical", "dump")
 # Below this size, a dump takes less than a minute and needs no change on the source.
 SMALL = 200 * 1024 * 1024
 OLDEST = 11
+# The WAL that the source writes during a copy, as a share of the data. Assumes 5 MB/s of WAL, and a copy at 20 MB/s.
+WAL_SHARE = 0.25
 # Settings that change what applications see. The others depend on the hardware, or belong to Patroni.
 BEHAVIOUR = re.compile(
     r"(?i)timezone|datestyle|intervalstyle|search_path|default_(?!transaction_read_only|tablespace).*|bytea_output"
@@ -61,8 +64,10 @@ def holds_data(database: Row) -> bool:
 
 
 def fits(role: Row, password: str) -> bool:
-    md5 = "md5" + hashlib.md5((password + role["rolname"]).encode(), usedforsecurity=False).hexdigest()
-    return role["rolpassword"] == md5 or scram.fits(password, role["rolpassword"])
+    if not (role["rolpassword"] or "").startswith("md5"):
+        return scram.fits(password, role["rolpassword"])
+    md5 = hashlib.md5((password + role["rolname"]).encode(), usedforsecurity=False).hexdigest()
+    return bool(role["rolpassword"] == f"md5{md5}")
 
 
 @dataclass
@@ -95,6 +100,13 @@ class Check:
     def size(self) -> int:
         return sum(database["bytes"] for database in self.databases())
 
+    def wal_gb(self) -> int:
+        return math.ceil(self.size() * WAL_SHARE / 1024**3)
+
+    def free_connections(self) -> int:
+        reserved = sum(int(self.setting(f"{who}reserved_connections") or 0) for who in ("", "superuser_"))
+        return max(0, int(self.setting("max_connections")) - reserved - int(self.source["clients"]))
+
     def each(self, fact: str) -> list[str]:
         return [f"{name} in {database['datname']}" for database in self.databases() for name in database[fact]]
 
@@ -115,6 +127,11 @@ class Check:
             yield still_prepared(names)
         if names := [name for name in self.source["slots"] if name.startswith(NAME)]:
             yield f"The source has slots of another import ({listed(names)}). End that import, or drop them."
+        if (free := self.free_connections()) <= MOST_CONNECTIONS:
+            yield (
+                f"The import uses up to {MOST_CONNECTIONS} connections, and the source only has {free} free, so "
+                "applications could be refused. End idle sessions, or raise its max_connections."
+            )
         if not self.databases():
             yield "The source has no database to import."
         if used := [database["datname"] for database in self.cluster["databases"] if has_rows(database)]:
@@ -212,16 +229,17 @@ class Check:
         if method == "dump":
             return
         if self.setting("max_slot_wal_keep_size") == "-1":
-            yield self.change("max_slot_wal_keep_size", "'10GB'", "SELECT pg_reload_conf();") + (
+            yield self.change("max_slot_wal_keep_size", f"'{max(10, self.wal_gb())}GB'", "SELECT pg_reload_conf();") + (
                 " -- at most half of the free space, so that an abandoned copy can't fill the disk"
             )
         enough = ("logical",) if method == "logical" else ("replica", "logical")
         if self.setting("wal_level") not in enough:
             yield self.change("wal_level", enough[0])
-        # Each subscription copies two tables at a time.
-        needed = len(self.source["slots"]) + (3 * len(self.databases()) if method == "logical" else 3)
-        for name in ("max_replication_slots", "max_wal_senders"):
-            if int(self.setting(name)) < needed:
+        # Each database needs one, and one database at a time copies two tables.
+        ours = len(self.databases()) + 2 if method == "logical" else 3
+        slots = len(self.source["slots"])
+        for name, used in (("max_replication_slots", slots), ("max_wal_senders", max(slots, self.source["senders"]))):
+            if int(self.setting(name)) < (needed := used + ours):
                 yield self.change(name, str(needed + 10))
         if method == "logical" and (reason := self.source["refuses_subscribers"]):
             yield f"Give the login REPLICATION, or rds_replication on RDS. The source refused to replicate: {reason}"
@@ -309,6 +327,11 @@ class Check:
     def notes(self, method: str) -> Iterator[str]:
         if method == "dump" and self.size() >= SMALL:
             yield f"With a dump, writes stop until all {self.size() >> 20} MB have been copied and indexed."
+        if method != "dump" and 0 <= (kept := int(self.setting("max_slot_wal_keep_size"))) < self.wal_gb() * 1024:
+            yield (
+                f"The copy fails if it falls behind by more than the source's max_slot_wal_keep_size of {kept} MB. "
+                f"For a busy source of this size, set {self.wal_gb()}GB if its disk has room."
+            )
         if not self.source["superuser"]:
             yield "Only a superuser can read passwords. After the copy, set each role's password again on the leader."
             yield "Without a superuser, a client can override the cutover's read-only setting. Stop applications first."

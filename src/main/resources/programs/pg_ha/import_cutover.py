@@ -1,15 +1,15 @@
 """Moves the writes from the source to the cluster, or back. Only one of them accepts writes at any time."""
 
 import contextlib
+import math
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 from pg_ha import (
     config,
     import_archiving,
     import_extensions,
-    import_health,
     import_logical,
     import_logins,
     import_physical,
@@ -18,12 +18,14 @@ from pg_ha import (
     import_schema,
     import_source,
     import_survey,
+    import_timeout,
     import_traps,
     import_views,
+    import_waiting,
     servers,
 )
 from pg_ha.import_check import holds_data, listed, still_prepared
-from pg_ha.import_record import START_OVER, same_source, save, state
+from pg_ha.import_record import START_OVER, announce, same_source, save, state
 from pg_ha.servers import Server, quoted, until
 from pg_ha.system import AS_POSTGRES, MEMBER_PORT, Failure, run, utc
 
@@ -91,6 +93,23 @@ def require_logins(source: Server, cluster: Server) -> None:
         raise Failure(" ".join([*found[-20:], import_logins.OVERRIDE]))
 
 
+def get_close(catch_up: Callable[[], object]) -> None:
+    """Each round applies what the source wrote during the last one, so the rounds must get shorter."""
+    announce("Waiting for the cluster to catch up.")
+    last = math.inf
+    while last > NEARLY:
+        start = time.monotonic()
+        catch_up()
+        took = time.monotonic() - start
+        if took >= last:
+            raise Failure(
+                f"The source writes faster than the cluster follows, which is {took:.0f} s behind. "
+                "Pause bulk jobs, or cut over at a quieter time."
+            )
+        last = took
+    announce("")
+
+
 def require_ready(source: Server, cluster: Server, *, ignore_logins: bool) -> None:
     """Refuses a cutover that would fail, take long or lock applications out."""
     method, databases = state["method"], source.existing(state["limits"])
@@ -108,7 +127,7 @@ def require_ready(source: Server, cluster: Server, *, ignore_logins: bool) -> No
     if not ignore_logins:
         require_logins(source, cluster)
     if method == "physical":
-        import_physical.catch_up(source, cluster, NEARLY)
+        get_close(lambda: import_physical.catch_up(source, cluster))
     elif method == "dump":
         with keeping_the_copy():
             import_source.require_intact(source, cluster)
@@ -118,10 +137,8 @@ def require_ready(source: Server, cluster: Server, *, ignore_logins: bool) -> No
         save(large_schema=time.monotonic() > start + SCHEMA_SECONDS)
         import_roles.drop_stale(source, cluster)
         import_logical.store_password(source)
-        try:
-            import_logical.catch_up(source, NEARLY)
-        except Failure as failure:
-            raise Failure(" ".join([str(failure), *import_health.replication(cluster)])) from None
+        import_timeout.suspend(cluster)
+        get_close(lambda: import_waiting.catch_up(source, cluster))
 
 
 def prepare(source: Server, cluster: Server, *, ignore_logins: bool, ignore_archiving: bool) -> None:
@@ -145,8 +162,8 @@ def wait_for_replicas(cluster: Server) -> None:
     end = cluster.value(
         "SELECT CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END"
     )
-    behind = "SELECT 1 FROM pg_stat_replication WHERE usename = 'replicator' AND flush_lsn < %s"
-    until("the replicas to catch up", 300, lambda: not cluster.ask(behind, end))
+    behind = "SELECT flush_lsn FROM pg_stat_replication WHERE usename = 'replicator' AND flush_lsn < %s ORDER BY 1"
+    until("the replicas to catch up", 300, lambda: not cluster.ask(behind, end), lambda: cluster.ask(behind, end))
 
 
 def drain(source: Server, cluster: Server) -> str:
@@ -157,7 +174,7 @@ def drain(source: Server, cluster: Server) -> str:
         raise Failure(still_prepared(names))
     require_complete(source, cluster)
     if state["method"] == "physical":
-        proof = import_physical.catch_up(source, cluster, 60)
+        proof = import_physical.catch_up(source, cluster)
     else:
         import_logical.finish(source, cluster)
         proof = import_proof.after_closing(source, cluster)

@@ -35,12 +35,14 @@ def last_error(cluster: Server) -> str:
     for pid in reversed(re.findall(r"logical replication.*\(PID (\d+)\) exited", text)):
         if lines := re.findall(rf"\[{pid}\].*?(?:ERROR|CONTEXT): +(.*)", text):
             return f"The last error was: {', '.join(line[:300] for line in lines[-2:])}."
+    if lines := re.findall(r"out of (?:logical replication|background) worker slots", text):
+        return f"The cluster is {lines[-1]}. Raise max_logical_replication_workers and max_worker_processes."
     return "See journalctl -u patroni on this host."
 
 
 def replication(cluster: Server) -> Iterator[str]:
     found = [one for one in cluster.ask(SUBSCRIPTIONS, NAME) if one["errors"] or not one["runs"]]
-    for one in found:
+    for one in found[:10]:
         runs = "is running" if one["runs"] else "isn't running"
         yield f"The replication of {one['datname']} {runs}. Errors so far: {one['errors']}."
     if found:

@@ -4,20 +4,19 @@ import os
 import pwd
 import re
 import time
+from collections.abc import Iterator
 from pathlib import Path
 
-from pg_ha import config, import_health, import_roles, import_schema, import_views
+from pg_ha import config, import_roles, import_schema, import_timeout, import_views, import_waiting
 from pg_ha.import_check import has_rows, listed
-from pg_ha.import_record import START_OVER, save, state
+from pg_ha.import_record import START_OVER, announce, save, state
 from pg_ha.import_schema import OMITTED
 from pg_ha.import_source import TIMELINE, require_intact
 from pg_ha.import_survey import COLLATIONS, PERMANENT, PUBLISHED, contents, databases, relations
 from pg_ha.import_traps import unpublishable
-from pg_ha.servers import NAME, Row, Server, quoted, until
+from pg_ha.servers import NAME, PATIENT_SENDER, Row, Server, quoted
 from pg_ha.system import Failure, sync
 
-WAITING = "SELECT count(*) FROM pg_subscription_rel WHERE srsubstate <> 'r'"
-SLOTS = "SELECT count(*) FROM pg_replication_slots WHERE slot_name = ANY(%s)"
 # Since PostgreSQL 16, rows are applied as the table's owner. See run_as_owner in "Logical Replication", "Security".
 OWNER_IS_LIMITED = """(relrowsecurity AND relforcerowsecurity OR NOT has_schema_privilege(relowner, n.oid, 'USAGE')
     OR EXISTS (SELECT FROM unnest('{SELECT,INSERT,UPDATE,DELETE,TRUNCATE}'::text[]) AS needed
@@ -84,71 +83,72 @@ def rehearse(source: Server, cluster: Server) -> None:
     require_intact(source, cluster)
     import_roles.copy(source, cluster)
     start = time.monotonic()
-    for database in state["limits"]:
+    for database in each_database("Copying"):
         # In two parts, so that the database is closed while the rows arrive.
         create(source, cluster, database, "--section=pre-data")
         cluster.load(source, database, "--section=data", "--section=post-data", *OMITTED)
     save(rehearsed=time.monotonic() - start)
 
 
-def subscribe(source: Server, cluster: Server) -> None:
-    import_roles.copy(source, cluster)
-    store_password(source)
-    for number, database in enumerate(state["limits"]):
-        if database in subscribed(cluster):
-            continue
-        schema = import_schema.checksums(import_schema.objects(source, database))
-        save(schemas={**state["schemas"], database: schema})
-        create(source, cluster, database, "--schema-only")
-        published = relations(source, database, PERMANENT)
-        if keyless := unpublishable(source, database):
-            raise Failure(f"Publishing {listed(keyless)} would block updates on the source. Add a primary key.")
-        members = f" FOR TABLE {', '.join(f'ONLY {table}' for table in published)}" if published else ""
-        source.ask(f"DROP PUBLICATION IF EXISTS {NAME}; CREATE PUBLICATION {NAME}{members}", at=database)
-        slot = f"{NAME}_{number}"
-        source.ask("SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = %s", slot)
-        options = f"slot_name = {slot}"
-        if cluster.version() >= 16 and relations(cluster, database, f"{PERMANENT} AND {OWNER_IS_LIMITED}"):
-            options += ", run_as_owner = true"
-        # The workers must read money as the source's session prints it.
-        cluster.ask(f"ALTER ROLE postgres IN DATABASE {quoted(database)} SET lc_monetary = 'C'")
-        login = {"password": "", "passfile": str(password_file())} if source.login.get("password") else {}
-        statement = f"CREATE SUBSCRIPTION {NAME} CONNECTION %s PUBLICATION {NAME} WITH ({options})"
-        cluster.ask(statement, source.dsn(database, **login), at=database)
-    import_roles.copy_settings(source, cluster)
-
-
-def errors(cluster: Server) -> int:
-    return sum(cluster.column("SELECT apply_error_count + sync_error_count FROM pg_stat_subscription_stats"))
+def subscribe(source: Server, cluster: Server, database: str) -> None:
+    schema = import_schema.checksums(import_schema.objects(source, database))
+    save(schemas={**state["schemas"], database: schema})
+    create(source, cluster, database, "--schema-only")
+    published = relations(source, database, PERMANENT)
+    if keyless := unpublishable(source, database):
+        raise Failure(f"Publishing {listed(keyless)} would block updates on the source. Add a primary key.")
+    members = f" FOR TABLE {', '.join(f'ONLY {table}' for table in published)}" if published else ""
+    source.ask(f"DROP PUBLICATION IF EXISTS {NAME}; CREATE PUBLICATION {NAME}{members}", at=database)
+    slot = import_waiting.slot_of(database)
+    source.ask("SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = %s", slot)
+    options = f"slot_name = {slot}"
+    if cluster.version() >= 16 and relations(cluster, database, f"{PERMANENT} AND {OWNER_IS_LIMITED}"):
+        options += ", run_as_owner = true"
+    # The workers must read money as the source's session prints it.
+    cluster.ask(f"ALTER ROLE postgres IN DATABASE {quoted(database)} SET lc_monetary = 'C'")
+    login = {"password": "", "passfile": str(password_file())} if source.login.get("password") else {}
+    login["options"] = f"{source.login['options']} {PATIENT_SENDER}"
+    statement = f"CREATE SUBSCRIPTION {NAME} CONNECTION %s PUBLICATION {NAME} WITH ({options})"
+    cluster.ask(statement, source.dsn(database, **login), at=database)
 
 
 def waiting(cluster: Server) -> int:
-    return sum(cluster.value(WAITING, at=database) for database in subscribed(cluster))
+    return sum(import_waiting.tables_left(cluster, database) for database in subscribed(cluster))
+
+
+def each_database(work: str) -> Iterator[str]:
+    for number, database in enumerate(state["limits"], 1):
+        announce(f"{work} {database}, database {number} of {len(state['limits'])}.")
+        yield database
+    announce("")
 
 
 def copy(source: Server, cluster: Server) -> None:
     require_same_timeline(cluster)
-    subscribe(source, cluster)
-    before = errors(cluster)
-    while waiting(cluster):
-        if errors(cluster) > before + 5:
-            raise Failure(
-                f"The copy keeps failing. {import_health.last_error(cluster)} Run this stage again after a fix."
-            )
-        require_slots(source)
-        time.sleep(0.5)
+    import_roles.copy(source, cluster)
+    store_password(source)
+    import_timeout.suspend(cluster)
+    # One at a time, because each table that is being copied takes a WAL sender and a slot on the source.
+    for database in each_database("Copying"):
+        if database not in subscribed(cluster):
+            subscribe(source, cluster, database)
+        # The last tables can arrive after this step was interrupted, and the copy can then be opened.
+        if database == list(state["limits"])[-1]:
+            import_roles.copy_settings(source, cluster)
+        import_waiting.for_tables(source, cluster, database)
     analyze(cluster)
     import_views.fill(source, cluster)
 
 
 def analyze(cluster: Server) -> None:
     """Statistics aren't copied. VACUUM sets the hint bits, which the first readers would otherwise write."""
-    for database in state["limits"]:
+    for database in each_database("Analyzing"):
         cluster.ask("VACUUM (ANALYZE)", at=database)
 
 
 def require_same_timeline(cluster: Server) -> None:
     if cluster.value("SELECT pg_is_in_recovery()") or cluster.value(TIMELINE) != state["timeline"]:
+        import_timeout.restore(cluster)
         raise Failure(f"The cluster's leader has changed since the copy began, so it might lack rows. {START_OVER}")
 
 
@@ -159,20 +159,6 @@ def require_published(source: Server, database: Row) -> None:
         raise Failure(f"The copy of {name} lacks the new tables {listed(missing)}. {START_OVER}")
     if database["large_objects"] or database["extension_data"]:
         raise Failure(f"{name} now has large objects or extension data, which need a dump. {START_OVER}")
-
-
-def require_slots(source: Server) -> list[str]:
-    slots = [f"{NAME}_{number}" for number in range(len(state["limits"]))]
-    if source.value(f"{SLOTS} AND wal_status <> 'lost'", slots) != len(slots):
-        raise Failure(f"The source has dropped a slot or WAL that the copy needs. {START_OVER}")
-    return slots
-
-
-def catch_up(source: Server, seconds: float) -> None:
-    """Waits until each database's slot has passed the source's current position."""
-    slots, position = require_slots(source), source.wal_end()
-    passed = f"{SLOTS} AND confirmed_flush_lsn >= %s"
-    until("the cluster to catch up", seconds, lambda: source.value(passed, slots, position) == len(slots))
 
 
 def copy_sequences(source: Server, cluster: Server, database: str) -> None:
@@ -193,11 +179,11 @@ def finish(source: Server, cluster: Server) -> None:
         # The rehearsal, or the dump from a failed cutover, is about to be replaced.
         require_intact(source, cluster)
         save(dumped=False)
-        for database in state["limits"]:
+        for database in each_database("Copying"):
             create(source, cluster, database)
         save(dumped=True)
     else:
-        catch_up(source, 60)
+        import_waiting.catch_up(source, cluster)
         for database in state["limits"]:
             copy_sequences(source, cluster, database)
     import_roles.drop_stale(source, cluster)
@@ -212,6 +198,7 @@ def unsubscribe(cluster: Server) -> None:
         cluster.ask(f"ALTER ROLE postgres IN DATABASE {quoted(database)} RESET lc_monetary")
         cluster.ask(f"DROP SUBSCRIPTION {NAME}", at=database)
     password_file().unlink(missing_ok=True)
+    import_timeout.restore(cluster)
 
 
 def unpublish(source: Server) -> None:

@@ -2,6 +2,7 @@
 
 import contextlib
 import fcntl
+import re
 import shutil
 import time
 from collections.abc import Iterator
@@ -10,7 +11,8 @@ from pathlib import Path
 import yaml
 
 from pg_ha import config, patroni, scram
-from pg_ha.servers import NAME, Row, Server, until
+from pg_ha.import_waiting import PATIENCE
+from pg_ha.servers import NAME, PATIENT_SENDER, Row, Server, until
 from pg_ha.system import Failure, run, sync, write
 
 # The bundle's own file, while config.yml describes the standby cluster.
@@ -72,7 +74,8 @@ def fetch(source: Server) -> None:
     source.ask("SELECT pg_create_physical_replication_slot(%s, true)", NAME)
     shutil.rmtree(partial(), ignore_errors=True)
     rate = next(one["max-rate"] for one in patroni.settings()["postgresql"]["basebackup"] if "max-rate" in one)
-    replica = Server("The source", {**source.login, "user": "replicator", "password": password, "options": ""})
+    login = {**source.login, "user": "replicator", "password": password, "options": PATIENT_SENDER}
+    replica = Server("The source", login)
     options = f"--pgdata={partial()}", f"--slot={NAME}", "--checkpoint=fast", f"--max-rate={rate}"
     replica.output("pg_basebackup", "postgres", *options)
     for name in EMPTIED:
@@ -172,7 +175,18 @@ def lead() -> None:
         if run("systemctl", "show", "--property=UnitFileState", "--value", "patroni.service") != "enabled":
             until("the leader key to expire", 180, forgotten)
         run("systemctl", "enable", "--now", "patroni.service")
-    until("this host to lead. See journalctl -u patroni", 3600, lambda: role() in ("standby_leader", "leader"))
+    leaders = ("standby_leader", "leader")
+    until("this host to lead. See journalctl -u patroni", 3600, lambda: role() in leaders, replaying)
+
+
+def replaying() -> str:
+    """Returns the WAL segment in the startup process's title, because a copy refuses logins until it is consistent."""
+    for process in Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):
+            found = re.match(rb"postgres: .*startup +recovering (\w{24})", (process / "cmdline").read_bytes())
+            if found and (process / "cwd").samefile(data()):
+                return found[1].decode()
+    return ""
 
 
 def role() -> str:
@@ -196,18 +210,33 @@ def all_follow(cluster: Server) -> bool:
 def progress(cluster: Server) -> object:
     """Returns a value that changes while a member is being cloned or is catching up."""
     clones = cluster.column(CLONES)
-    states = [member["state"] for member in patroni.ask("/cluster")["members"]]
-    replayed = cluster.column("SELECT replay_lsn FROM pg_stat_replication WHERE state <> 'streaming'")
-    return time.monotonic() if "starting" in states else (clones, replayed)
+    members = patroni.ask("/cluster")["members"]
+    if any(member["state"] == "starting" for member in members):
+        return time.monotonic()
+    streaming = cluster.column("SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'")
+    if cluster.ask("SELECT 1 FROM pg_stat_wal_receiver WHERE status = 'streaming'"):
+        streaming.append(config.section("host").text("name"))
+    # A member replays the WAL that came with its copy before it streams.
+    positions = []
+    for member in members:
+        if member["name"] not in streaming:
+            with contextlib.suppress(Failure):
+                positions.append(patroni.ask("/patroni", host=member["host"]).get("xlog", {}).get("replayed_location"))
+    return clones, positions
 
 
-def catch_up(source: Server, cluster: Server, seconds: float) -> str:
+def replay_until(what: str, seconds: float, cluster: Server, condition: str) -> None:
+    replayed = "SELECT pg_last_wal_replay_lsn()"
+    until(what, seconds, lambda: cluster.value(f"SELECT {condition}"), lambda: cluster.value(replayed))
+
+
+def catch_up(source: Server, cluster: Server) -> str:
     position = source.wal_end()
-    until("the cluster to catch up", seconds, lambda: cluster.value("SELECT pg_last_wal_replay_lsn() >= %s", position))
+    replay_until("the cluster to catch up", PATIENCE, cluster, f"pg_last_wal_replay_lsn() >= '{position}'")
     return f"The cluster has replayed the source's WAL to its end, at {position}. Rows weren't compared."
 
 
 def promote(cluster: Server) -> None:
     if "standby_cluster" in patroni.ask("/config"):
         patroni.ask("/config", {"standby_cluster": None})
-    until("the promotion", 300, lambda: not cluster.value("SELECT pg_is_in_recovery()"))
+    replay_until("the promotion", 300, cluster, "NOT pg_is_in_recovery()")

@@ -7,10 +7,10 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
 from pg_ha.import_check import listed
-from pg_ha.import_logical import catch_up
-from pg_ha.import_record import START_OVER, save, state
+from pg_ha.import_record import START_OVER, announce, save, state
 from pg_ha.import_survey import QUALIFIED, RELATIONS
-from pg_ha.servers import Refused, Row, Server
+from pg_ha.import_waiting import behind, catch_up, slot_of
+from pg_ha.servers import Refused, Row, Server, until
 from pg_ha.system import Failure
 
 # Both sides must print a value in the same way.
@@ -29,7 +29,9 @@ TABLES = f"""SELECT {QUALIFIED} AS name, relpages * 8192::bigint AS bytes,
         WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped) AS columns,
     concat_ws(' ', c.oid, relfilenode, relnatts) AS layout {RELATIONS} AND relkind = 'r' ORDER BY 1"""
 # A sum needs no sort, and unlike XOR it notices pairs of equal rows.
-CHECKSUM = "SELECT count(*), sum(('x' || left(md5(ROW({columns})::text), 16))::bit(64)::bigint) FROM ONLY {name}"
+# md5() fails in FIPS mode.
+CHECKSUM = """SELECT count(*), sum(('x' || left(encode(sha256(convert_to(ROW({columns})::text, getdatabaseencoding())),
+    'hex'), 16))::bit(64)::bigint) FROM ONLY {name}"""
 OTHERS = f"""SELECT CASE relkind WHEN 'm' THEN 'materialized views' WHEN 'f' THEN 'foreign tables'
         ELSE 'tables of extensions' END AS kind, {QUALIFIED} AS name
     FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE relkind IN ('m', 'f') OR relkind = 'r'
@@ -54,6 +56,8 @@ class Table:
 
     def compare(self, limit: float = 0) -> Row:
         """Reads both sides at the same time, for at most the limit in seconds."""
+        # Connecting to the cluster changes the effective user, so it mustn't overlap with the other thread.
+        self.cluster.ask("SELECT 1", at=self.database)
         start, query = time.monotonic(), f"SET LOCAL statement_timeout = {int(limit * 1000)}; {CHECKSUM}"
         with ThreadPoolExecutor(1) as pool:
             asked = pool.submit(self.source.ask, query.format(**self.theirs), at=self.database)
@@ -76,7 +80,8 @@ class Table:
                 f"SET LOCAL idle_in_transaction_session_timeout = '5s'; LOCK ONLY {name} IN SHARE MODE; SELECT 1",
                 at=self.database,
             )
-            catch_up(source, 3)
+            position = source.wal_end()
+            until("the held table", 3, lambda: slot_of(self.database) not in behind(source, position))
             self.cluster.ask(f"{begin}; SELECT FROM ONLY {name} LIMIT 0", at=self.database)
             # This releases the lock, and keeps the snapshot.
             self.source.ask("ROLLBACK TO held", at=self.database)
@@ -94,7 +99,7 @@ class Table:
             quick = time.monotonic() - start < AGAIN_SECONDS / 10
         for attempt in range(1 if quick else 3):
             time.sleep(attempt)
-            catch_up(source, 60)
+            catch_up(source, self.cluster)
             try:
                 if self.hold(source):
                     return self.compare()
@@ -123,9 +128,16 @@ def tables(source: Server, cluster: Server) -> Iterator[list[Table]]:
         yield found
 
 
+def each(found: list[Table]) -> Iterator[Table]:
+    for number, table in enumerate(found, 1):
+        announce(f"Comparing {table}, table {number} of {len(found)}.")
+        yield table
+    announce("")
+
+
 def before_closing(source: Server, cluster: Server) -> None:
     with tables(source, cluster) as found:
-        save(compared={str(table): result for table in found if (result := table.compare_in_use(source))})
+        save(compared={str(table): result for table in each(found) if (result := table.compare_in_use(source))})
 
 
 def not_compared(source: Server) -> list[str]:
@@ -142,7 +154,7 @@ def after_closing(source: Server, cluster: Server) -> str:
     known, end = state.get("compared", {}), time.monotonic() + AGAIN_SECONDS
     with tables(source, cluster) as found:
         due = [table for table in found if known.get(str(table), {}).get("layout") != table.theirs["layout"]]
-        now = {str(table): table.compare() for table in due}
+        now = {str(table): table.compare() for table in each(due)}
         for table in sorted((one for one in found if str(one) not in now), key=lambda one: known[str(one)]["seconds"]):
             if (left := end - time.monotonic()) < known[str(table)]["seconds"] + 0.01:
                 break

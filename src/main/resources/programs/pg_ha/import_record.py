@@ -36,11 +36,31 @@ def save(**changes: object) -> None:
     write(FILE, json.dumps(state))
 
 
+def lock_file() -> Path:
+    return FILE.with_suffix(".lock")
+
+
+def announce(work: str) -> None:
+    """Tells the status what the step that holds the lock is doing. A full disk mustn't stop that step."""
+    with contextlib.suppress(OSError):
+        lock_file().write_text(work, encoding="utf-8")
+
+
+def announced() -> list[str]:
+    with lock_file().open("a") as lock:
+        try:
+            fcntl.flock(lock, fcntl.LOCK_SH | fcntl.LOCK_NB)
+        except BlockingIOError:
+            return lock_file().read_text(encoding="utf-8").splitlines()
+    return []
+
+
 @contextlib.contextmanager
 def locked() -> Iterator[None]:
     """A step outlives an interrupted playbook, so the next run waits for it."""
-    with FILE.with_suffix(".lock").open("w") as lock:
+    with lock_file().open("a") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
+        announce("")
         load()
         if not state:
             raise Failure("This host has no import.")

@@ -32,6 +32,7 @@ MISSING_RIGHTS = """SELECT name FROM (SELECT unnest(ARRAY['pg_read_all_stats', '
 LIBRARIES = """SELECT DISTINCT ON (collprovider) collprovider::text AS provider,
     pg_collation_actual_version(oid) AS version FROM pg_collation
     WHERE collname = 'und-x-icu' OR collprovider = 'c' AND collcollate !~ '^(C|POSIX)([.]|$)'"""
+CLIENTS = "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend' AND application_name <> %s"
 SETTINGS = """SELECT name, current_setting(name) AS value, setting,
     source IN ('configuration file', 'command line') AND setting IS DISTINCT FROM boot_val AS changed
     FROM pg_settings"""
@@ -129,6 +130,7 @@ def settings(server: Server) -> dict[str, Row]:
     # The import's own sessions override some settings.
     plain = Server(server.title, {**server.login, "options": ""})
     rows = plain.ask(SETTINGS) + (plain.ask(OVERRIDDEN) if server.is_superuser() else [])
+    plain.leave(plain.login["dbname"])
     return {row["name"]: row for row in rows}
 
 
@@ -143,7 +145,8 @@ def survey(server: Server) -> Row:
         "version": server.version(),
         "first_role": server.value("SELECT pg_get_userbyid(10)"),
         "prepared": prepared(server),
-        "clients": server.value("SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend'"),
+        "clients": server.value(CLIENTS, NAME),
+        "senders": server.value("SELECT count(*) FROM pg_stat_replication"),
         "old_writers": server.column("""SELECT pid::text FROM pg_stat_activity
             WHERE backend_xid IS NOT NULL AND xact_start < now() - interval '1 min'"""),
         # The processor, the compiler and its distribution.

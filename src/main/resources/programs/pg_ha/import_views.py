@@ -3,7 +3,7 @@
 import time
 
 from pg_ha.import_check import listed
-from pg_ha.import_record import save, state
+from pg_ha.import_record import announce, save, state
 from pg_ha.import_survey import QUALIFIED, RELATIONS, relations
 from pg_ha.servers import Server
 from pg_ha.system import Failure, utc
@@ -15,6 +15,7 @@ VIEWS = f"""SELECT {QUALIFIED} AS name, relispopulated AS filled, EXISTS (SELECT
 
 
 def refresh(cluster: Server, database: str, view: str, how: str = "") -> None:
+    announce(f"Refreshing {view} in {database}.")
     try:
         # The view's owner sees the same rows as on the source.
         cluster.ask(f"SET LOCAL row_security = on; REFRESH MATERIALIZED VIEW {how} {view}; ANALYZE {view}", at=database)

@@ -26,7 +26,6 @@ import os
 import shutil
 import signal
 import sys
-import time
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
@@ -43,16 +42,18 @@ from pg_ha import (
     import_physical,
     import_roles,
     import_survey,
+    import_timeout,
     import_traps,
     patroni,
     servers,
 )
 from pg_ha.import_check import METHODS, OLDEST, Check, holds_data, listed
-from pg_ha.import_record import FILE, START_OVER, load, locked, same_source, save, state
+from pg_ha.import_record import FILE, announced, load, locked, same_source, save, state
 from pg_ha.import_rescue import open_copy, put_aside
-from pg_ha.import_source import TIMELINE, identity, require_same_databases, require_same_server
+from pg_ha.import_source import TIMELINE, answers, identity, require_same_databases, require_same_server
+from pg_ha.import_waiting import COPY_PATIENCE, LOST, lost_a_table
 from pg_ha.logins import APPLICATION_PASSWORD
-from pg_ha.servers import NAME
+from pg_ha.servers import NAME, until
 from pg_ha.system import Failure, dispatch, run
 
 # While this file exists, the preflight check stops site.yml.
@@ -67,7 +68,6 @@ UNFINISHED = {
     "cutting-over": "The cutover closes the source. If it has stopped, run stage=cutover or stage=back.",
     "committed": "The source is closed. If the cutover has stopped, run stage=cutover to open the cluster.",
 }
-LOST = f"The source has dropped a slot or WAL that the copy needs. {START_OVER}"
 
 
 def usable_locales() -> list[str]:
@@ -222,17 +222,36 @@ def follows() -> None:
         return
     COPIER.write_text(str(os.getpid()))
     source, cluster = same_source(), servers.cluster()
-    seen, since = None, time.monotonic()
-    while not import_physical.all_follow(cluster):
-        if (progress := import_physical.progress(cluster)) != seen:
-            seen, since = progress, time.monotonic()
-        elif time.monotonic() > since + 600:
-            raise Failure("A member isn't following. See hactl list and its journal, then run this stage again.")
+
+    def all_follow() -> bool:
         import_cutover.require_leader("standby_leader")
-        if [slot["wal_status"] for slot in slots(source)] in ([], ["lost"]):
+        # The standby reconnects by itself if the source was away.
+        if answers(source) and [slot["wal_status"] for slot in slots(source)] in ([], ["lost"]):
             raise Failure(LOST)
-        time.sleep(2)
+        return import_physical.all_follow(cluster)
+
+    what = "every member to follow the source. See hactl list and journalctl -u patroni, then run this stage again"
+    until(what, COPY_PATIENCE, all_follow, lambda: import_physical.progress(cluster))
     save(phase="following")
+
+
+def progress() -> list[str]:
+    said, cluster = announced(), servers.cluster()
+    with contextlib.suppress(Failure, OSError):
+        if import_physical.partial().exists():
+            said.append(f"{run('du', '-sm', import_physical.partial()).split()[0]} MB copied.")
+        elif state["method"] == "physical":
+            if state["phase"] == "copying" and (segment := import_physical.replaying()):
+                said.append(f"Replaying WAL segment {segment}.")
+            said += [f"A replica has cloned {done >> 20} MB." for done in cluster.column(import_physical.CLONES)]
+        else:
+            size = "SELECT sum(pg_database_size(oid)) FROM pg_database WHERE datname = ANY(%s)"
+            said.append(f"{int(cluster.value(size, list(state['limits'])) or 0) >> 20} MB copied.")
+        if state["method"] == "logical" and state["phase"] in ("copying", "following"):
+            said.append(f"{import_logical.waiting(cluster)} tables to go.")
+            if later := sorted(set(state["limits"]) - set(import_logical.subscribed(cluster))):
+                said.append(f"Not started yet: {listed(later)}.")
+    return said
 
 
 def status() -> None:
@@ -240,26 +259,16 @@ def status() -> None:
         print("This host has no import.")
         return
     if state["phase"] not in ("copying", "following"):
-        print(f"The import is {state['phase']}. {UNFINISHED.get(state['phase'], '')}".strip())
+        work = progress() if announced() else []
+        print(f"The import is {state['phase']}. {UNFINISHED.get(state['phase'], '')}".strip(), *work)
         return
-    said = []
+    said = progress()
     if "rehearsed" in state:
         said.append(f"The rehearsal took {state['rehearsed']:.0f} s. The cutover repeats it, and compares the rows.")
-    with contextlib.suppress(Failure, OSError):
-        if import_physical.partial().exists():
-            said.append(f"{run('du', '-sm', import_physical.partial()).split()[0]} MB copied.")
-        elif state["method"] == "physical":
-            clones = servers.cluster().column(import_physical.CLONES)
-            said += [f"A replica has cloned {done >> 20} MB." for done in clones]
-        elif state["method"] == "logical":
-            size = "SELECT sum(pg_database_size(oid)) FROM pg_database WHERE datname = ANY(%s)"
-            said.append(f"{int(servers.cluster().value(size, list(state['limits'])) or 0) >> 20} MB copied.")
-            if later := sorted(set(state["limits"]) - set(import_logical.subscribed(servers.cluster()))):
-                said.append(f"Not started yet: {listed(later)}.")
-            else:
-                said.append(f"{import_logical.waiting(servers.cluster())} tables to go.")
     found = slots(same_source()) if state["method"] != "dump" else []
     gone = not found and state["method"] != "dump" and state["phase"] == "following"
+    if state["method"] == "logical" and lost_a_table(same_source(), servers.cluster()):
+        gone = True
     if gone or any(slot["wal_status"] == "lost" for slot in found):
         said.append(LOST)
     elif found:
@@ -301,6 +310,9 @@ def go_back(step: Callable[[], None]) -> None:
 
 
 def end() -> None:
+    # A member that is down reads its settings again when it starts.
+    with contextlib.suppress(Failure):
+        import_timeout.restore(servers.cluster())
     if import_physical.ORIGINAL.exists():
         import_physical.restore_config()
     if PENDING.exists():

@@ -43,6 +43,14 @@ TIMEOUTS = {
     "keepalives_count": "6",
     "tcp_user_timeout": "60000",
 }
+# A busy receiver doesn't answer the source's WAL sender in time, so only TCP decides whether it is gone.
+PATIENT_SENDER = (
+    "-c wal_sender_timeout=0 -c tcp_user_timeout=0"
+    " -c tcp_keepalives_idle=30 -c tcp_keepalives_interval=5 -c tcp_keepalives_count=6"
+)
+KEPT_CONNECTIONS = 2
+# A step, its sessions or pg_dump, and the status that the playbook reads meanwhile.
+MOST_CONNECTIONS = 3 * KEPT_CONNECTIONS
 SESSIONS = """FROM pg_stat_activity JOIN pg_roles ON pg_roles.oid = usesysid
     WHERE datname = ANY(%s) AND application_name <> %s AND backend_type = 'client backend'"""
 
@@ -61,12 +69,17 @@ def quoted(name: str) -> str:
     return '"' + name.replace('"', '""') + '"'
 
 
-def until(what: str, seconds: float, done: Callable[[], object]) -> None:
-    end = time.monotonic() + seconds
+def until(what: str, seconds: float, done: Callable[[], object], progress: Callable[[], object] | None = None) -> None:
+    """Waits for a condition. The seconds start again whenever the progress has a value that it never had before."""
+    start = since = time.monotonic()
+    seen = set()
     while not done():
-        if time.monotonic() > end:
-            raise Failure(f"Waited {seconds:.0f} s for {what}.")
-        time.sleep(0.1)
+        if progress and (mark := hash(repr(progress()))) not in seen:
+            seen.add(mark)
+            since = time.monotonic()
+        if time.monotonic() > since + seconds:
+            raise Failure(f"Waited {seconds:.0f} s{' without progress' if progress else ''} for {what}.")
+        time.sleep(0.1 if time.monotonic() < start + 10 else 1)
 
 
 @contextlib.contextmanager
@@ -80,7 +93,7 @@ def as_postgres() -> Iterator[None]:
 
 
 class Server:
-    """Keeps one connection to each database, in autocommit mode."""
+    """Keeps a connection to the databases that it used last, in autocommit mode."""
 
     def __init__(self, title: str, login: dict[str, str]) -> None:
         self.title = title
@@ -109,6 +122,7 @@ class Server:
                 self.used[database] = time.monotonic()
                 return old
         self.leave(database)
+        self.make_room()
         with as_postgres() if self.login["host"] == SOCKET else contextlib.nullcontext():
             new = psycopg2.connect(self.dsn(database), client_encoding="UTF8")
         new.autocommit = True
@@ -119,6 +133,12 @@ class Server:
             return self.connection(database)
         self.connections[database], self.used[database] = new, time.monotonic()
         return new
+
+    def make_room(self) -> None:
+        """A server can have more databases than free connections."""
+        idle = [name for name, one in self.connections.items() if one.closed or not one.info.transaction_status]
+        if idle and len(self.connections) >= KEPT_CONNECTIONS:
+            self.leave(min(idle, key=self.used.__getitem__))
 
     def ask(self, statement: str, *values: object, at: str = "") -> list[Row]:
         """Runs a statement in a database. Only a statement with values treats % as a placeholder."""

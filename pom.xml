@@ -30,7 +30,9 @@
 		<bucket4j.version>8.21.0</bucket4j.version>
 		<error-prone.version>2.54.0</error-prone.version>
 		<!-- H2 2.5.250 and 2.5.252 can lose synced commits in a crash, because the file's header names the previous
-		     chunk (RandomAccessStore.writeChunk). OnDiskTests shows whether a newer version is safe. -->
+		     chunk (RandomAccessStore.writeChunk). OnDiskTests shows whether a newer version is safe.
+		     2.4 and 2.5 encode unfinished rows differently under one format number (VersionedValueType), so try a
+		     crashed store before you change this. -->
 		<h2.version>2.4.240</h2.version>
 		<htmx.version>2.0.10</htmx.version>
 		<java-diff-utils.version>4.18</java-diff-utils.version>

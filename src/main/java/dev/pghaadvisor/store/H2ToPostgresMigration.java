@@ -59,6 +59,7 @@ final class H2ToPostgresMigration {
 	 * so far stay in PostgreSQL
 	 */
 	int from(String store) throws SQLException {
+		ReadableStore.require(store);
 		String url = "jdbc:h2:file:" + store + ";IFEXISTS=TRUE;LAZY_QUERY_EXECUTION=TRUE";
 		// The store might have an older schema.
 		Flyway.configure().dataSource(url, "sa", "").load().migrate();

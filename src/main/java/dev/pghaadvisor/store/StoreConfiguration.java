@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -25,6 +26,19 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Configuration(proxyBeanMethods = false)
 @EnableScheduling
 class StoreConfiguration {
+
+	private static final String H2_FILE = "jdbc:h2:file:";
+
+	/** Flyway opens the first connection. */
+	@Bean
+	FlywayMigrationStrategy migrateIfReadable(@Value("${spring.datasource.url:}") String url) {
+		return (flyway) -> {
+			if (url.startsWith(H2_FILE)) {
+				ReadableStore.require(url.substring(H2_FILE.length()).split(";", 2)[0]);
+			}
+			flyway.migrate();
+		};
+	}
 
 	/** Detects a read-only store at startup. */
 	@Bean

@@ -46,7 +46,8 @@ class StoreFailureTests {
 	void reportsACorruptFile(@TempDir Path folder, CapturedOutput output) throws IOException {
 		Files.write(folder.resolve("store.mv.db"), "no database at all".repeat(1000).getBytes());
 		start(folder.resolve("store").toString());
-		assertThat(output).contains("The store's file is corrupt", "Restore the file from a backup");
+		assertThat(output).containsSubsequence("The store's file can't be read", "Convert an older store",
+				"restore the file from a backup");
 	}
 
 	@Test

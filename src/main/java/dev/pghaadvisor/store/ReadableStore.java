@@ -1,0 +1,55 @@
+package dev.pghaadvisor.store;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/**
+ * Tries an H2 store read-only before it is opened. H2 compacts a file that it has failed
+ * to open, and only notices other unreadable pages when a report needs them.
+ */
+final class ReadableStore {
+
+	private static final int HEADER_BYTES = 4096;
+
+	private ReadableStore() {
+	}
+
+	/** Fails for an unreadable page, and leaves other errors to the real connection. */
+	static void require(String store) {
+		String url = "jdbc:h2:file:" + store + ";IFEXISTS=TRUE;ACCESS_MODE_DATA=r";
+		boolean crashed = !wasClosed(store);
+		try (Connection connection = DriverManager.getConnection(url, "sa", "");
+				Statement statement = connection.createStatement()) {
+			if (crashed) {
+				statement.execute("select count(snapshot) from report");
+				statement.execute("select sum(octet_length(bytes)) from artifact");
+				statement.execute("select count(token) from report where token > ''");
+				statement.execute("select count(sha256) from artifact where sha256 > ''");
+			}
+		}
+		catch (SQLException ex) {
+			if (String.valueOf(ex.getMessage()).contains("Unable to read the page")) {
+				throw new IllegalStateException("The store can't be read", ex);
+			}
+		}
+	}
+
+	/** Only a crash leaves unfinished rows, and reading a large store takes minutes. */
+	private static boolean wasClosed(String store) {
+		try (InputStream file = Files.newInputStream(Path.of(store + ".mv.db"))) {
+			return new String(file.readNBytes(HEADER_BYTES), StandardCharsets.ISO_8859_1).contains(",clean:1,");
+		}
+		catch (IOException | InvalidPathException ex) {
+			return false;
+		}
+	}
+
+}

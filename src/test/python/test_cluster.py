@@ -2,10 +2,11 @@
 
 import time
 from typing import Any
+from unittest import mock
 
 from support import HostTest
 
-from pg_ha import cluster, patroni
+from pg_ha import activity, cluster, patroni
 from pg_ha.system import Failure
 
 
@@ -29,6 +30,7 @@ class ClusterTests(HostTest):
         self.shared: dict[str, Any] = {"synchronous_mode": True}
         self.wal = {"received_location": 900, "replayed_location": 900}
         self.replace(cluster, "ask", side_effect=self.answer)
+        self.titles = self.replace(activity, "titles", return_value={})
 
     def answer(self, path: str, host: str | None = None) -> dict[str, Any]:
         if path == "/cluster":
@@ -139,6 +141,31 @@ class ClusterTests(HostTest):
 
     def test_a_new_replica_has_unlimited_time_to_replay(self) -> None:
         self.pass_through(*["creating replica"] * 100, *["starting"] * 1000, "streaming")
+
+    def test_a_replica_that_catches_up_by_streaming_has_time_while_it_advances(self) -> None:
+        self.members["pg3"]["lag"] = 1 << 36
+        states = [*["catchup"] * 100, "streaming"]
+        self.assertRaises(Failure, self.pass_through, *states)
+        self.wal = mock.Mock(get=lambda _: time.monotonic())
+        self.pass_through(*states)
+
+    def test_a_rewind_on_this_host_has_time_while_it_advances(self) -> None:
+        def rewinding():
+            (self.folder / "io").write_text(f"rchar: {min(time.monotonic(), 300) << 20}")
+            return {self.folder: "/bin/pg_rewind -D data"}
+
+        self.settings["host"]["name"] = "pg3"
+        self.titles.side_effect = rewinding
+        self.pass_through(*["stopped"] * 100, "streaming")
+        self.assertRaises(Failure, self.pass_through, *["stopped"] * 200, "streaming")
+
+    def test_a_starting_member_only_advances_while_it_is_behind(self) -> None:
+        self.settings["host"]["name"] = "pg3"
+        receiver = {}
+        self.titles.side_effect = lambda: {1: f"postgres: main: startup recovering {time.monotonic():024X}"} | receiver
+        self.pass_through(*["starting"] * 100, "streaming")
+        receiver[2] = "postgres: main: walreceiver streaming 0/1"
+        self.assertRaises(Failure, self.pass_through, *["starting"] * 100, "streaming")
 
     def test_any_other_start_has_a_time_limit(self) -> None:
         with self.assertRaisesRegex(Failure, "its state is starting"):

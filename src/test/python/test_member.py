@@ -6,10 +6,11 @@ import time
 from pathlib import Path
 from unittest import mock
 
+from support import HostTest
+
 from pg_ha import member
 from pg_ha.copies import COMPLETE
 from pg_ha.system import Failure
-from support import HostTest
 
 
 class MemberTests(HostTest):

@@ -14,6 +14,7 @@ def members(*states: str, target: str = TIME, age: int = 0) -> list[phases.Membe
     """Returns one stopped member for each phase. An empty phase is a host without a record."""
     record = {"target": target, "began": 1000, "changed": time.time() - age}
     facts = {"busy": "", "runs": False, "timeline": 3, "checkpoint": "0/1", "system": "7", "unarchived": False}
+    facts["shut_down"] = False
     return [
         {"name": f"pg{number}", "record": record | {"phase": phase} if phase else {}} | facts
         for number, phase in enumerate(states, 1)
@@ -105,6 +106,14 @@ class RecoveryTests(unittest.TestCase):
 
     def test_only_the_latest_state_needs_all_of_the_leaders_wal(self) -> None:
         cluster = members("stopping")
-        cluster[0]["record"]["led"] = cluster[0]["unarchived"] = True
+        cluster[0]["record"]["led"] = cluster[0]["unarchived"] = cluster[0]["shut_down"] = True
         self.assertEqual(phases.recovery(cluster, "latest", stopped=True)["unarchived"], ["7"])
         self.assertEqual(phases.recovery(cluster, "reachable", stopped=True)["unarchived"], [])
+
+    def test_only_a_clean_shutdown_archives_the_leaders_open_segment(self) -> None:
+        cluster = members("stopping")
+        cluster[0]["record"]["led"] = True
+        self.assertEqual(phases.recovery(cluster, "latest", stopped=True)["unarchived"], ["7"])
+        cluster[0]["shut_down"] = True
+        request = phases.recovery(cluster, "latest", stopped=True)
+        self.assertEqual((request["unarchived"], request["closed"]), ([], ["7"]))

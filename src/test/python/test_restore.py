@@ -57,6 +57,8 @@ class RestoreTests(InterruptionTest):
     def test_unarchived_commits_stop_the_restore(self) -> None:
         with self.assertRaisesRegex(Failure, "couldn't archive"):
             restore.recover(REQUEST | {"unarchived": ["7"]})
+        with self.assertRaisesRegex(Failure, "which reach 14:05"):
+            restore.recover(REQUEST | {"lacks": ["14:04", "14:05"]})
 
     def test_discard_spares_the_copy_of_an_unfinished_restore(self) -> None:
         restore.recover(REQUEST)

@@ -39,6 +39,10 @@ repo1-retention-full-type=time
 repo1-retention-full=${host.text(InventoryFields.BACKUP_RETENTION_DAYS)}
 # Combine small files, which otherwise cost one request each.
 repo1-bundle=y
+@if(host.platform().hasBlockBackups())
+# A daily backup copies only the changed blocks, instead of each changed file of up to 1 GB.
+repo1-block=y
+@endif
 # Don't wait for the next regular checkpoint.
 start-fast=y
 @endif
@@ -48,6 +52,9 @@ compress-type=zst
 process-max=${Math.max(1, host.plan().inventory().databaseCores() / 4)}
 # Give up on an unresponsive host after this many seconds (the default is 60).
 io-timeout=20
+# Nothing rotates pgBackRest's log files, which grow with each WAL file. Warnings and errors still go to the caller,
+# and from there to the journal.
+log-level-file=off
 # The default is in /tmp, where any user could take the locks.
 lock-path=${Backups.STATE}/locks
 @if(Backups.takesBackups(host))

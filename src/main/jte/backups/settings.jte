@@ -18,6 +18,9 @@ port = ${Ports.PGBACKREST}
 repository_dir = "/var/lib/pgbackrest"
 @endif
 @if(host.postgresql())
+# A restore waits this many seconds for the repository, as long as pgBackRest's error matches this pattern.
+patience = ${Backups.PATIENCE_MINUTES * 60}
+passing_faults = ${host.toml(Backups.PASSING_FAULTS)}
 # A restore asks this host's Patroni whether the cluster has a leader.
 patroni_url = ${host.toml(host.urls().patroni(host.address()))}
 patroni_ca = "${host.tls() ? TlsFiles.AUTHORITY : ""}"

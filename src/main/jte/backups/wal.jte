@@ -8,6 +8,22 @@
 #   pg-ha-pgbackrest push PATH         archive_command
 #   pg-ha-pgbackrest get NAME PATH     restore_command for a replica, where the repository is optional
 #   pg-ha-pgbackrest need NAME PATH    restore_command for a restore, where the repository is required
+#
+# Files in the state folder:
+#   gap                 push creates it when WAL was dropped or clashed. ${host.platform().installed() ? "pg-ha-backup" : "The administrator"} removes it.
+#   inherited.TIMELINE  lists the earlier leaders' WAL that push has yet to compare, and is empty afterwards. Its existence
+#                       shows that the repository got this timeline's history. The next promotion's push removes it.
+#   stored, listed      scratch files for that list, which the next list replaces
+#   compared/           scratch folder for two copies of a WAL file, which the next comparison replaces
+#   NAME.clash          a link under which push sends a clashing file. The next clash removes it.
+#   down                get creates it when the repository doesn't answer. Patroni's pre_promote removes it.
+@if(Backups.skipsInSwitchovers(host))
+#   switchover          the playbooks create it before a switchover. Patroni's pre_promote removes it.
+@endif
+@if(Backups.guardsElections(host))
+#   catching-up         get creates it while a replica reads the archive to its end, and removes it at the next call
+#   asked/              pg-ha-may-fetch records each request there, and removes it after ten minutes
+@endif
 set -u
 state=${Backups.STATE}
 stanza='${host.stanza()}'
@@ -24,10 +40,15 @@ answers() {
 	@endif
 }
 
+@template.backups.patiently()
 waiting() { find "$wal/archive_status" -name '*.ready' | wc -l; }
+# Inherited WAL gives way while more than four new files wait.
 is_calm() { [ "$(waiting)" -le 4 ]; }
 newest_timeline() { find "$wal/" -maxdepth 1 -name '????????.history' -printf '%.8f\n' | LC_ALL=C sort | tail -n 1; }
-serving() { grep -qs '^ready' "$wal/../postmaster.pid"; }
+# PostgreSQL passes a relative path, while Patroni and pg_rewind pass an absolute one.
+is_absolute() { case $1 in /*) return 0 ;; *) return 1 ;; esac; }
+# A crash leaves this file saying "ready", so it only counts if PostgreSQL is the caller.
+serving() { ! is_absolute "$given" && grep -qs '^ready' "$wal/../postmaster.pid"; }
 
 # send PATH: archives a file that isn't in the queue.
 send() {
@@ -41,7 +62,7 @@ send() {
 	return "$code"
 }
 
-@template.backups.wal_forks()
+@template.backups.wal_forks(host = host)
 @template.backups.wal_conflicts(host = host)
 @template.backups.wal_inherited()
 ### PostgreSQL's commands
@@ -67,6 +88,7 @@ push() {
 
 case $1 in
 push)
+	given=$2
 	name=$(basename "$2")
 	wal=$(realpath -s "$(dirname "$2")")
 	current=$(newest_timeline)
@@ -77,11 +99,12 @@ push)
 		exit
 	fi
 	todo=$state/inherited.$current
-	if [ ! -e "$wal/../postmaster.pid" ]; then
+	if is_absolute "$2"; then
 		# Patroni sends a former leader's queue before a rewind (rewind.py, _archive_ready_wals). If the repository never
 		# heard of that leader's timeline, the new leader might have the same number.
 		case $name in *.history) exit 1 ;; "$current"*) [ -e "$todo" ] || exit 1 ;; esac
-		push "$2"
+		# push starts the background process, which would also send the files that were just refused.
+		if [ -e "$todo" ]; then push "$2"; else send "$2"; fi
 		exit
 	fi
 	case $name in
@@ -106,6 +129,11 @@ push)
 	exit 1
 	;;
 get)
+	if is_absolute "$3"; then
+		# pg_rewind asks only once, and Patroni deletes this member's data if the rewind fails.
+		patiently pgbackrest --stanza=$stanza archive-get "$2" "$3"
+		exit
+	fi
 	@if(Backups.guardsElections(host))
 	# A replica that is starting, or that has lost its slot, reads the archive to its end. History files are harmless.
 	reach=
@@ -149,7 +177,7 @@ get)
 	exit 1
 	;;
 need)
-	pgbackrest --stanza=@if(host.sharedBackupHost())"${"$"}{PG_HA_STANZA:-${host.stanza()}}"@else${host.stanza()}@endif --pg1-path="$(pwd -P)" archive-get "$2" "$3"
+	patiently pgbackrest --stanza=@if(host.sharedBackupHost())"${"$"}{PG_HA_STANZA:-${host.stanza()}}"@else${host.stanza()}@endif --pg1-path="$(pwd -P)" archive-get "$2" "$3"
 	# PostgreSQL treats any error status up to 125 as the end of the archive and would promote without the
 	# remaining WAL.
 	case $? in 0) exit 0 ;; 1) exit 1 ;; *) exit 255 ;; esac

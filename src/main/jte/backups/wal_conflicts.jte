@@ -12,7 +12,7 @@ leftover() {
 	[ $timeline -lt $((0x$current)) ] || return 1
 	# A restore skips abandoned timelines, and reads the file with the fork from the next timeline.
 	fork=$(fork_of "$1") || return 2
-	end=$(end_of "$1" "$wal/$1")
+	segment_end "$1" "$(wc -c <"$wal/$1")"
 	# shellcheck disable=SC2004
 	[ -n "$fork" ] && [ "$end" -le $(($fork)) ] || return 0
 	# Before the fork, the repository's copy must have every record of this one. Their padding can differ.

@@ -14,8 +14,7 @@ inherited() {
 		for path in "$wal/$(printf %08X "$parent")"????????????????; do
 			[ -e "$path" ] || continue
 			size=${size:-$(wc -c <"$path")}
-			number=$((0x${path#"$wal"/????????}))
-			end=$(((number >> 32 << 32) + (number % 4294967296 + 1) * size))
+			segment_end "${path##*/}" "$size"
 			[ $end -le $from ] || [ $end -gt $until ] || echo "${path##*/}"
 		done
 		from=$until

@@ -7,5 +7,12 @@ ctl() (
 	# shellcheck source=/dev/null
 	. /etc/patroni/etcd/environment
 	@endif
-	timeout --foreground 600 patronictl -c ${cluster.platform().paths().patroni()} "$@"
+	config=${cluster.platform().paths().patroni()}
+	case $1 in
+	# A replica's restart includes its replay, which has no limit.
+	restart) patronictl -c $config "$@" ;;
+	# timeout handles Ctrl-C even if this script ignores it. Without --foreground, it doesn't get that signal.
+	remove) timeout 600 patronictl -c $config "$@" ;;
+	*) timeout --foreground 600 patronictl -c $config "$@" ;;
+	esac
 )

@@ -17,9 +17,8 @@ systemctl enable --now pgbouncer pg-ha-pooler.path
 @if(view.is(Role.PGBACKREST) || view.addOns().s3() && host.postgresql())
 # This can take several tries, because the leader's attempts to archive WAL hold the same lock.
 ${host.postgresql() ? replica : ""}await pgbackrest timeout 60 su - postgres -c "pgbackrest --stanza=${view.cluster()} stanza-create"
-systemctl -q is-enabled pg-ha-backup.timer || timeout 1800 systemctl start pg-ha-backup.service ||
-	fail "the first backup didn't finish: read journalctl -u pg-ha-backup"
 systemctl enable --now pg-ha-backup.timer
+take_first_backup
 @endif
 @if(host.postgresql())
 ctl list

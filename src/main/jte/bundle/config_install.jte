@@ -138,13 +138,21 @@ ${cluster.byHost("config_start")}
 
 ### Wait for the cluster
 
-# await SERVICE COMMAND...: repeats the command until it succeeds, for up to three minutes.
+# await SERVICE COMMAND...: repeats the command until it succeeds. Fails after three minutes without progress.
 await() {
-	awaited=$1 deadline=$(($(date +%s) + 180))
+	awaited=$1 deadline=$(($(date +%s) + 180)) tries=0 shown=''
 	shift
 	until said=$("$@" 2>&1); do
-		[ "$(date +%s)" -lt "$deadline" ] ||
-			fail "$awaited isn't ready after three minutes ($said). Check that every host is installed, read journalctl -u $awaited, and repeat this command"
+		tries=$((tries + 1))
+		if [ $((tries % 10)) -eq 0 ] || [ "$(date +%s)" -ge "$deadline" ]; then
+			doing=$(member_work)
+			if [ -n "$doing" ] && [ "$doing" != "$shown" ]; then
+				echo "$host: $doing"
+				deadline=$(($(date +%s) + 180)) shown=$doing
+			fi
+			[ "$(date +%s)" -lt "$deadline" ] ||
+				fail "$awaited isn't ready after three minutes without progress ($said). Check that every host is installed, read journalctl -u $awaited, and repeat this command"
+		fi
 		sleep 2
 	done
 }

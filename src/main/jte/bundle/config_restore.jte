@@ -9,6 +9,11 @@
 #   sh restore.sh rejoin          afterwards, on each other host: clones the new leader
 # TIME is a time such as 2030-01-31T14:05:00Z, or latest. With reachable, a restore can end at a gap in the archive.
 # No command deletes a member's data, and you can repeat each one after an interruption.
+#
+# Files in the work folder:
+#   hba, settings, log   belong to the copy's server. The next restore replaces them.
+#   interrupted          names the backup that was being restored when the connection was lost. The next run removes it.
+#   restored             identifies a complete copy and its target, until Patroni has started on it
 set -eu
 export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"
 cd /
@@ -20,6 +25,7 @@ work=${Backups.STATE}/restore
 home=$(dirname $data)
 copy=$home/restore.sh.tmp
 port=5499
+max_wal_mb=${cluster.plan().postgres().megabytes("max_wal_size")}
 
 fail() { echo "restore.sh: $*" >&2; exit 1; }
 # The copy's server outlives this script, so it must not inherit the lock.
@@ -35,6 +41,8 @@ answering() {
 	@endfor
 }
 
+@template.backups.patiently()
+@template.bundle.config_restore_member()
 @template.bundle.config_restore_copy()
 @raw### Replace the cluster's data
 
@@ -59,21 +67,40 @@ set_aside() {
 	echo "This host's previous data is in $aside."
 }
 
-lead() {
+# Any start of PostgreSQL changes this line.
+identity() { $bin/pg_controldata "$1" 2>/dev/null | cksum; }
+is_restored() { [ -e "$1/PG_VERSION" ] && grep -qsxF "$(identity "$1")" $work/restored; }
+
+# Succeeds if an earlier run for this target had begun to replace the data.
+was_interrupted() {
+	grep -qsxF "${moment:-$target}" $work/restored || return 1
+	if [ -e $data ]; then is_restored $data; else is_restored "$copy"; fi
+}
+
+close_copy() {
 	as_postgres $bin/pg_ctl stop -s -D "$copy" -t 86400
 	mv "$copy/postgresql.auto.conf.kept" "$copy/postgresql.auto.conf"
 	# Patroni would take its shared settings from this file, as they were during the backup.
 	rm -f "$copy/patroni.dynamic.json"
+	printf '%s\n' "${moment:-$target}" "$(identity "$copy")" >$work/restored
+	sync $work/restored
 	# A host might have rebooted meanwhile.
 	require_stopped
-	# Without data and without keys in etcd, Patroni would create an empty cluster. So the keys go last.
+}
+
+lead() {
 	trap '' HUP INT TERM
-	set_aside
-	mv -T "$copy" $data
-	sync "$home"
-	printf '%s\n' $cluster 'Yes I am aware' | ctl remove $cluster >/dev/null
+	echo "Starting this host with the restored data. Ctrl-C is ignored from here on."
+	if ! is_restored $data; then
+		set_aside
+		mv -T "$copy" $data
+		sync "$home"
+	fi
+	# Without data and without keys in etcd, Patroni would create an empty cluster. So the keys go last.
+	printf '%s\n' $cluster 'Yes I am aware' | ctl remove $cluster >/dev/null ||
+		fail "this host has the restored data, but the old cluster is still in etcd. Repeat this command"
 	systemctl start patroni
-	trap - HUP INT TERM
+	rm $work/restored
 	for _ in $(seq 90); do
 		[ -z "$(answering /primary)" ] || return 0
 		sleep 2
@@ -95,15 +122,17 @@ flock -n 9 || fail "another restore.sh is running on this host"
 
 case $1 in
 practice)
-	restore_copy off
+	restore_copy practice
 	echo "To look at the copy, run: runuser -u postgres -- $bin/psql -p $port DATABASE"
 	echo "To delete it, run: sh restore.sh discard"
 	;;
 discard) discard ;;
 cluster)
 	require_stopped
-	# Without an archive_command, the new timeline's WAL waits until Patroni starts.
-	restore_copy on
+	if ! was_interrupted; then
+		restore_copy cluster
+		close_copy
+	fi
 	lead
 	echo "This host leads with the restored data. Continue with the next step in RESTORE.md."
 	;;
@@ -111,7 +140,8 @@ rejoin)
 	require_stopped_here
 	[ -n "$(answering /primary)" ] || fail "the cluster has no leader, so nothing was changed. First restore one host"
 	discard
-	[ ! -e $data/base ] || require_space "$(du -sB1 $data/base | cut -f1)"
+	require_space "$(bytes_in $data/base)"
+	trap '' HUP INT TERM
 	set_aside
 	systemctl start patroni
 	echo "This host is cloning the leader."

@@ -11,29 +11,75 @@ read_target() {
 		fail "enter latest, or a time with its zone, such as 2030-01-31T14:05:00Z or 2030-01-31T15:05:00+01:00"
 	fi
 	[ "$seconds" -le "$(date +%s)" ] || fail "$target is in the future. It is now $(date -Iseconds)"
-	moment=$(date -u -d "$target" '+%F %T.%6N+00')
+	# Rust's date drops leading zeros from %6N.
+	moment=$(date -u -d "$target" '+%F %T.%N+00')
 }
 
+stop_copy() { ! runs "$copy" || as_postgres $bin/pg_ctl stop -s -D "$copy" -m immediate; }
+
 discard() {
-	! runs "$copy" || as_postgres $bin/pg_ctl stop -s -D "$copy" -m immediate
-	rm -rf "$copy"
+	stop_copy
+	rm -rf $work/interrupted "$copy"
 }
+
+# After a lost connection, the same command reuses the fetched files.
+keep_for_next_run() {
+	trap - EXIT
+	trap '' HUP PIPE
+	echo "$label" >$work/interrupted
+	stop_copy
+	exit 1
+}
+
+# Without one of these files, pgBackRest refuses to reuse a folder.
+can_continue() {
+	grep -qsxF "$label" $work/interrupted && [ ! -e "$copy/postmaster.pid" ] &&
+		{ [ -e "$copy/backup.manifest" ] || [ -e "$copy/PG_VERSION" ]; }
+}
+
+bytes_in() { du -sB1 "$1" 2>/dev/null | cut -f1 | grep . || echo 0; }
 
 # require_space BYTES
 require_space() {
 	free=$(df -B1 --output=avail "$home" | tail -n 1)
-	[ "$free" -gt "$1" ] || fail "$home needs $(($1 >> 20)) MB, but only has $((free >> 20)) MB free. Add space"
+	[ "$free" -gt "$1" ] ||
+		fail "$home needs $(($1 >> 20)) MB, but only has $((free >> 20)) MB free. Delete copies there that you no longer need, or use the space of this member's data. See 'The disk is too small for a second copy' in RESTORE.md"
 }
+
+# The copy keeps the WAL since its last checkpoints, which the leader spaced by max_wal_size.
+require_space_for_copy() {
+	wal_room=$((2 * max_wal_mb << 20))
+	[ $wal_room -le $((size / 10)) ] || wal_room=$((size / 10))
+	require_space $((size + wal_room - $(bytes_in "$copy")))
+}
+
+# every_minute COMMAND: prints progress until the next call of enough, or until this script ends.
+every_minute() {
+	(
+		ticks=0
+		while sleep 1 && kill -0 $$ 2>/dev/null; do
+			ticks=$((ticks + 1))
+			[ $((ticks % 60)) -ne 0 ] || "$1"
+		done
+	) 9>&- &
+	reporter=$!
+}
+enough() { kill "$reporter" 2>/dev/null || true; }
+show_fetched() { echo "Fetched $(($(bytes_in "$copy") >> 20)) of $((size >> 20)) MB."; }
+show_replayed() { echo "The archive ends with $newest. PostgreSQL says: $(tail -n 1 $work/log)"; }
 
 # Sets $stored to the archive's files, and $backups to a line for each backup that ended before the target.
 read_repository() {
+	info=$(repository info --output=json) || fail "the repository can't be read, so nothing was changed: $info"
+	case $info in *CryptoError* | *FormatError*) fail "the repository can't be decrypted, so nothing was changed. Install the secrets/backup-passphrase that it was created with" ;; esac
+	system=$(printf %s "$info" | sed -n 's/.*"system-id":\([0-9]*\).*/\1/p')
 	archive=$(repository repo-ls archive/$cluster | grep -xE '[0-9]+-[0-9]+' | sort -t- -k2n | tail -n 1)
 	[ -n "$archive" ] || fail "the repository is empty or doesn't answer, so nothing was changed"
 	archive=archive/$cluster/$archive
 	stored=$(repository repo-ls --recurse "$archive")
 	newest=$(echo "$stored" | sed -n '/tmp$/d; s,.*/\([0-9A-F]\{24\}\)-.*,\1,p' | tail -n 1)
 	# The columns are the last timeline, the size, the label, the last position and the end's time.
-	backups=$(repository info --output=json | sed 's/"archive":{"start"/\n/g' | grep "^:.*\"database\":{\"id\":${archive##*-}," |
+	backups=$(printf '%s\n' "$info" | sed 's/"archive":{"start"/\n/g' | grep "^:.*\"database\":{\"id\":${archive##*-}," |
 		sed -E 's/^[^}]*"stop":"(.{8}).*[}],"size":([0-9]+).*"label":"([^"]+)".*"stop":"([^"]+)".*"stop":([0-9]+).*/\1 \2 \3 \4 \5/' |
 		awk -v target="$seconds" 'target == "" || $5 < target + 0')
 	[ -n "$backups" ] || fail "there is no backup${moment:+ from before that time}, so nothing was changed"
@@ -67,36 +113,33 @@ END
 	fail "the repository has timeline $(printf %08X "$timeline"), but no backup leads there. See 'The repository has a stray timeline' in RESTORE.md"
 }
 
+fetch_files() {
+	# With --delta, pgBackRest keeps each file whose checksum is right.
+	delta=--delta
+	[ -n "$(ls "$copy")" ] || delta=--no-delta
+	# A restore empties its spool folder, so it must not get the member's.
+	repository restore $delta --set="$label" --pg1-path="$copy" --spool-path=$work --target-timeline=current
+}
+
 fetch_backup() {
-	require_space $((size * 6 / 5))
+	require_space_for_copy
 	echo "Fetching backup $label ($((size >> 20)) MB), to follow timeline $timeline."
 	install -d -o postgres -g postgres -m 700 "$copy" $work
-	# A restore empties its spool folder, so it must not get the member's.
-	repository restore --set="$label" --pg1-path="$copy" --spool-path=$work --target-timeline=current ||
-		fail "the backup couldn't be fetched, so nothing was changed"
+	every_minute show_fetched
+	patiently fetch_files || fail "the backup couldn't be fetched, so nothing was changed"
+	enough
 	# pgBackRest's recovery settings would override Patroni's, and those from ALTER SYSTEM could redirect the copy's log.
 	sed -i '/^# Recovery settings generated by pgBackRest/,$d' "$copy/postgresql.auto.conf"
 	mv "$copy/postgresql.auto.conf" "$copy/postgresql.auto.conf.kept"
 }
 
-# A new host's empty database knows nothing about the backups.
-compare_with_member() {
-	[ "$(control $data 'Database system identifier')" = "$(control "$copy" 'Database system identifier')" ] || return 0
-	# PostgreSQL takes the first timeline without a history file, and the repository might lack the newest ones.
-	find $data/pg_wal/ -name '*.history' -exec cp -p {} "$copy/pg_wal" ';'
-	[ "$target" != reachable ] || return 0
-	own=$(find $data/pg_wal/ -name '????????????????????????' -printf '%.8f\n' | sort | tail -n 1)
-	[ "$timeline" -le $((0x${own:-FFFFFFFF})) ] ||
-		fail "the repository has timeline $(printf %08X "$timeline"), but this host is on $own. See 'The repository has a stray timeline' in RESTORE.md"
-	[ "$target" = latest ] && ! runs $data || return 0
-	# A file's status says nothing on a replica, or after pgBackRest has dropped it.
-	last=$(find $data/pg_wal/archive_status -regextype egrep -regex '.*/[0-9A-F]{24}[.](ready|done)' -printf '%.24f\n' | sort | tail -n 1)
-	[ ! -f "$data/pg_wal/$last" ] || echo "$stored" | grep -q "/$last-$(sha1sum <"$data/pg_wal/$last" | cut -c1-40)" ||
-		fail "the repository lacks this host's $last. Start the cluster and fix archiving, or accept losing its last commits with reachable"
-}
-
 # The cluster's settings would double the reserved memory, archive this timeline, and run subscriptions and scheduled jobs.
 write_settings() {
+	# A number needs the timeline's history file, which a repository that was created later doesn't have.
+	follow=current
+	[ -z "$forks" ] || follow=$timeline
+	# check_complete can't tell a file that was read ahead from one that was replayed.
+	case $stored in *.clash*) prefetch=off ;; *) prefetch=try ;; esac
 	echo 'local all postgres peer' | as_postgres tee $work/hba >/dev/null
 	as_postgres tee $work/settings >/dev/null <<END
 data_directory = '$copy'
@@ -112,11 +155,24 @@ archive_mode = $1
 # Without hot standby, PostgreSQL accepts lower limits than the leader had.
 hot_standby = off
 max_prepared_transactions = $(control "$copy" 'max_prepared_xacts setting')
+# These two size the lock table, which a table with many partitions needs.
+max_connections = $(control "$copy" 'max_connections setting')
+max_locks_per_transaction = $(control "$copy" 'max_locks_per_xact setting')
 restore_command = '$wal_command need %f %p'
-recovery_target_timeline = $timeline
+recovery_prefetch = $prefetch
+recovery_target_timeline = $follow
 recovery_target_time = '$moment'
 recovery_target_action = promote
 END
+}
+
+replayed() { grep -q "restored log file \"$1\"" $work/log; }
+
+# PostgreSQL only knows that it has reached a time when it finds a later commit.
+explain_early_end() {
+	replayed "$newest" ||
+		fail "the archive has a gap before that time, after the commit from $commit. Enter an earlier time, or see 'Gaps' in RESTORE.md"
+	fail "the archive has no commit after that time yet. Its last one is from $commit. A running leader archives once a minute, so wait a minute, and repeat this command with the same time. Only enter latest if nothing has been committed since that time"
 }
 
 replay() {
@@ -124,15 +180,16 @@ replay() {
 	began=$(sed -n 's/^START TIME: //p' "$copy/backup_label")
 	rm -f $work/log
 	as_postgres $bin/pg_ctl start -D "$copy" -t 86400 -l $work/log -o "-c config_file=$work/settings" >/dev/null 2>&1 || true
+	every_minute show_replayed
 	while runs "$copy" && ! grep -qs '^ready' "$copy/postmaster.pid"; do
 		# The copy can outgrow its backup, and shares the member's disk.
 		require_space $((256 << 20))
 		sleep 1
 	done
+	enough
 	commit=$(sed -n 's/.*last completed transaction was at log time //p' $work/log | tail -n 1)
 	commit=${commit:-before the backup of $began}
-	! grep -q 'recovery ended before configured' $work/log ||
-		fail "the archive ends or has a gap before that time. Its last reachable commit is from $commit. Enter an earlier time, or latest"
+	! grep -q 'recovery ended before configured' $work/log || explain_early_end
 	runs "$copy" || fail "the recovery failed, so nothing was changed: $(tail $work/log)"
 }
 
@@ -140,29 +197,40 @@ replay() {
 check_complete() {
 	[ "$target" != reachable ] || return 0
 	for clash in $(echo "$stored" | sed -n 's,.*/\(.*\)[.]clash$,\1,p'); do
-		! grep -q "restored log file \"$clash\"" $work/log ||
+		! replayed "$clash" ||
 			fail "two leaders used one timeline, so this restore would have the wrong one's commits. See 'Gaps' in RESTORE.md"
 	done
-	[ "$target" != latest ] || grep -q "restored log file \"$newest\"" $work/log ||
+	[ "$target" != latest ] || replayed "$newest" ||
 		fail "the archive has a gap after the commit from $commit. See 'Gaps' in RESTORE.md"
 }
 
-# restore_copy ARCHIVE_MODE: leaves the copy running. An incomplete one is deleted.
+# restore_copy practice|cluster: leaves the copy running. An incomplete one is deleted.
 restore_copy() {
 	# The copy would share their folders with the member.
 	[ -z "$(ls $data/pg_tblspc 2>/dev/null)" ] || fail "this script doesn't support tablespaces"
 	read_repository
+	[ "$1" = practice ] || archive_the_rest
 	choose_timeline
 	choose_backup
-	discard
+	compare_with_member
+	can_continue || discard
+	rm -f $work/interrupted
 	trap discard EXIT
 	# dash skips that trap if a signal ends it.
-	trap 'exit 1' HUP INT TERM
+	trap 'exit 1' INT TERM
+	trap keep_for_next_run HUP PIPE
 	fetch_backup
-	compare_with_member
-	write_settings "$1"
+	if [ "$1" = practice ]; then
+		# A practice run takes no file from the member, because the real restore might be on a new host.
+		write_settings off
+	else
+		take_histories
+		# Without an archive_command, the new timeline's WAL waits until Patroni starts.
+		write_settings on
+	fi
 	replay
 	check_complete
-	trap - EXIT
+	trap - EXIT HUP PIPE
 	echo "The last restored commit is from $commit."
+	[ "$target" != latest ] || has_archived_everything || echo "Any later commits aren't in the archive, so this restore lacks them."
 }@endraw

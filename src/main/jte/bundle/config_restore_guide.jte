@@ -11,9 +11,9 @@
 
 pgBackRest takes a backup every day at ${view.text(InventoryFields.BACKUP_TIME)}, and archives WAL at least every ${Restore.ARCHIVE_TIMEOUT} s. You can restore any time in the last ${view.text(InventoryFields.BACKUP_RETENTION_DAYS)} days, unless the archive has a [gap](#gaps).
 
-**Use `restore.sh`, not a plain `pgbackrest restore`.** A copy that starts with the cluster's settings writes to your real archive, and Patroni ignores its target time. The script needs space for a second copy of the database in `${home}`, and doesn't support tablespaces.
+**Use `restore.sh`, not a plain `pgbackrest restore`.** A copy that starts with the cluster's settings writes to your real archive, and Patroni ignores its target time. The script needs [space for a second copy](#the-disk-is-too-small-for-a-second-copy) of the database in `${home}`, and doesn't support tablespaces.
 
-Copy the script to the database hosts. Run all later commands there as root, in the folder that you copied to. Use `tmux` for a large database, because a lost connection cancels the restore.
+Copy the script to the database hosts. Run all later commands there as root, in the folder that you copied to. Use `tmux` for a large database, because a lost SSH connection stops the restore. The same command then reuses the files that were fetched. If the repository goes away during a restore, the script waits about ${Backups.PATIENCE_MINUTES} minutes for it.
 
 On your machine:
 
@@ -59,8 +59,12 @@ ${"\n"}```sh
 systemctl stop patroni
 ```
 
-Enter a time just before the mistake, or `latest` for the end of the archive. The script prints the time of the last restored commit, and starts this host with the restored data. If it fails before it moves the previous data, you can go back with `systemctl start patroni`${cluster.single() ? "" : ", first on the former leader"}.
+Enter a time just before the mistake, or `latest` for the end of the archive. The script first archives any WAL that the leader left behind, also after a crash. It then prints the time of the last restored commit, and starts this host with the restored data. If it fails before it moves the previous data, you can go back with `systemctl start patroni`${cluster.single() ? "" : ", first on the former leader"}.
 
+@if(!cluster.single())
+If the former leader is gone, use the most current replica. The archive then lacks about the last minute. If that replica has later commits, the script refuses `latest`, and says how to keep them or to restore without them.
+
+@endif
 On ${cluster.single() ? "the server" : "the former leader"}:
 
 ```sh
@@ -114,6 +118,16 @@ That command says "ok" even if WAL is missing. A new leader sends the WAL that e
 In each case, fix the repository, and run `systemctl start pg-ha-backup.service` on ${where}. Delete the file `gap` once a practice run passes. The time between the gap and that backup can't be restored.
 
 `restore.sh` refuses to end at a gap. If the cluster's data is gone, enter `reachable` as the time to get everything before the gap. After a reused timeline, that can include commits that the cluster had discarded.
+
+@if(!cluster.single())
+## A replica doesn't stream after a failover
+
+If `journalctl -u patroni` on that host says `forked off current database system timeline`, the replica has replayed WAL that the new leader never had. Run `systemctl restart patroni` there, and Patroni rewinds it.
+
+@endif
+## The disk is too small for a second copy
+
+@template.backups.little_space(cluster = cluster)
 
 ## The repository has a stray timeline
 

@@ -21,4 +21,5 @@ data_dir = ${host.toml(host.postgresDataDir())}
 bin_dir = "/usr/lib/postgresql/${host.platform().postgresql()}/bin"
 port = ${Ports.POSTGRESQL}
 cores = ${host.plan().inventory().databaseCores()}
+max_wal_mb = ${host.plan().postgres().megabytes("max_wal_size")}
 @endif

@@ -113,6 +113,10 @@ ${lines}
 
 @endfor
 
+### The disk is too small for a second copy
+
+@template.backups.little_space(cluster = cluster)
+
 ### A playbook refuses to start
 
 The hosts record who began an operation, and which hosts and roles the cluster has. Ask that person first, because their playbook might still be running. Then finish or cancel the operation as the message says. If your folder doesn't match the cluster, use the folder that was installed last.

@@ -65,7 +65,13 @@ A role that the members use is missing, or its password differs from the files. 
 
 ### Building a new replica takes a long time
 
-Copying ${copying.rebuild().gigabytes()} GB takes ${copying.rebuild().time()} at ${copying.rebuild().speed()} (`max-rate` in `config.yml`). This estimate assumes that only one replica is being cloned and that the disks keep up. `hactl list` shows `creating replica` during the copy. `site.yml` waits for the copy, but clients can already connect. If the leader writes more than ${copying.maxWalRate()} of WAL on average, it invalidates the replication slot, which makes the copy unusable. In that case, @if(!copying.rebuild().isAtMaxRate())raise `max-rate`, @endif${""}use a larger WAL disk and raise `max_slot_wal_keep_size`, or copy when the write load is lower.
+@for(var restore : dev.pghaadvisor.plan.Restore.ofReplica(cluster.plan()).stream().toList())
+A new replica restores the last backup, which takes about ${restore.time()} for ${restore.gigabytes()} GB at ${restore.link()} Mbit/s, and then replays the WAL since. It only clones the leader if the repository has no usable backup.
+
+@endfor
+Cloning ${copying.rebuild().gigabytes()} GB from the leader takes ${copying.rebuild().time()} at ${copying.rebuild().speed()} (`max-rate` in `config.yml`), if only one replica is being cloned and the disks keep up. `hactl list` shows `creating replica` meanwhile, and `site.yml` shows the progress. Clients can already connect. `pg_basebackup` can't resume, so Patroni starts the clone again if the connection stalls for ${cluster.plan().postgres().value("wal_sender_timeout")} (`wal_sender_timeout`).
+
+If the leader writes more than ${copying.maxWalRate()} of WAL on average, it invalidates the replication slot. @if(cluster.addOns().backedUp())The replica then needs the WAL from the archive.@else${""}The clone is then unusable, so @if(!copying.rebuild().isAtMaxRate())raise `max-rate`, @endif${""}use a larger WAL disk and raise `max_slot_wal_keep_size`, or clone when the write load is lower.@endif${"\n"}
 
 ### A former leader stays in `starting`
 

@@ -142,6 +142,10 @@
       changed_when: true
       when: plan.step == 'copy' and inventory_hostname in plan.start
 
+    - name: Wait while the member advances
+      ansible.builtin.import_tasks: tasks/catch-up.yml
+      when: inventory_hostname in plan.start
+
     - name: Wait until the sites are healthy
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster settled 300
       async: 1000000
@@ -166,12 +170,10 @@
   tasks:
     # That site's repository lacks the WAL from the time when the other site led.
     - name: Take a full backup
-      ansible.builtin.command: /usr/local/sbin/pg-ha-backup promoted
-      async: 1000000
-      poll: 2
-      changed_when: true
+      ansible.builtin.import_tasks: tasks/back-up.yml
       when: topology.backups and hostvars[groups.answering[0]].plan.backup in served
       vars:
+        backup_command: promoted
         served: "{{ ['first', 'second'] if topology.shared_backup_host else ['second' if 'second_site' in group_names else 'first'] }}"
 
 - name: Sum up

@@ -2,7 +2,7 @@
 # affected.
 #   ansible-playbook rehearse.yml                               the latest state
 #   ansible-playbook rehearse.yml -e to=2030-01-31T14:05:00Z    the state at that time
-# With -e keep=yes, the copy keeps running, so that you can extract data from it.
+# With -e keep=yes, the copy keeps running, so that you can extract data from it. -e copy_on=HOST chooses its host.
 # If the playbook is interrupted, the same command waits for the running rehearsal. To cancel instead, run
 # ansible-playbook cancel-restore.yml.
 - name: Look for unfinished operations
@@ -17,7 +17,8 @@
   vars:
     target: "{{ to | default('latest') | string }}"
     keeping: "{{ keep | default('no') | string | lower in ['yes', 'true', 'on', '1'] }}"
-    worker: "{{ ([members[0]] + members | selectattr('runs') | rejectattr('leads') | list) | map(attribute='name') | last }}"
+    usual: "{{ ([members[0]] + members | selectattr('runs') | rejectattr('leads') | list) | map(attribute='name') | last }}"
+    worker: "{{ copy_on | default(usual) }}"
   tasks:
     - name: Survey the members
       ansible.builtin.import_tasks: tasks/restore-survey.yml
@@ -28,7 +29,7 @@
     - name: Check the options
       ansible.builtin.import_tasks: tasks/restore-options.yml
       vars:
-        pg_ha_own_options: {to: [time, timestamp, target, at, until, date], keep: []}
+        pg_ha_own_options: {to: [time, timestamp, target, at, until, date], keep: [], copy_on: []}
 
     - name: Check the value of keep
       ansible.builtin.fail:
@@ -36,12 +37,25 @@
       when: not keeping | bool and keep | default('no') | string | lower not in ['no', 'false', 'off', '0']
       run_once: true
 
+    - name: Check the chosen host
+      ansible.builtin.fail:
+        msg: "For copy_on, enter {{ members | map(attribute='name') | join(' or ') }}. Nothing was changed. {{ cluster_is }}"
+      when: worker not in members | map(attribute='name') | list
+      run_once: true
+
     # The leader might be down. In that case, the next step shows where the archive ends.
     - name: Archive the leader's latest changes
       ansible.builtin.command: /usr/local/sbin/pg-ha-restore flush
       changed_when: false
       failed_when: false
+      register: flushed
       when: inventory_hostname in leaders
+
+    - name: Say that the archive might be behind
+      ansible.builtin.debug:
+        msg: No leader could archive its latest changes, so the copy lacks any commits after the archive's end.
+      when: target == 'latest' and not ansible_check_mode and (leaders | length == 0 or hostvars[leaders[0]].flushed.rc != 0)
+      run_once: true
 
     - name: Find the backup and check the disk space
       ansible.builtin.command:

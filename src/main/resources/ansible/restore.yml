@@ -87,7 +87,30 @@
         - name: Stop if a host can't restore the backup
           ansible.builtin.fail:
             msg: "{{ plan.stderr_lines | join(' ') }} Nothing was changed. {{ cluster_is }}"
+          when: plan.rc != 0 and (inventory_hostname == groups.postgresql[0] or 'too small' not in plan.stderr)
+
+        - name: Say that a replica must give up its previous data
+          ansible.builtin.debug:
+            msg: >-
+              This host has no room for a second copy. Once the restored leader runs, the playbook will stop, so that
+              you can check the data and delete the previous data here. The host is cloned after that.{{
+              ' Commits wait until one replica streams.' if topology.replication.strict else '' }}
           when: plan.rc != 0
+
+        # A leader that has crashed still archives its last commits, in a later step.
+        - name: Look for commits that a lost leader didn't archive
+          ansible.builtin.command: /usr/local/sbin/pg-ha-restore step unarchived
+          register: unarchived
+          changed_when: false
+          failed_when: false
+          when: to == 'latest' and members | map(attribute='primary', default=true) | select | list | length == 0
+
+        - name: Stop if this host has such commits
+          ansible.builtin.fail:
+            msg: >-
+              The repository lacks this host's last commits, up to {{ unarchived.stdout }}. To archive them, first let a
+              member lead: status.yml says how. To restore without them, use -e to=reachable. Nothing was changed. {{ cluster_is }}
+          when: unarchived.stdout | default('') != ''
 
     - name: Stop unless the restore is confirmed
       ansible.builtin.fail:
@@ -154,6 +177,11 @@
     - name: Stop the cluster and complete the copy
       when: restoring.phase in ['new', 'copying', 'stopping'] and not failed_job | bool
       block:
+        - name: Write a checkpoint, which shortens the shutdown
+          ansible.builtin.command: /usr/local/sbin/pg-ha-restore step checkpoint
+          changed_when: false
+          failed_when: false
+
         # The replicas stop first, so that none of them takes over.
         - name: Stop the replicas
           ansible.builtin.command: /usr/local/sbin/pg-ha-restore step stop replica
@@ -164,6 +192,27 @@
           register: halted
           changed_when: true
 
+        # If this fails, the copy's job names the loss.
+        - name: Archive the WAL that the shutdown left behind
+          ansible.builtin.command: >-
+            /usr/local/sbin/pg-ha-restore step archive-rest
+            {{ ansible_play_hosts | map('extract', hostvars, ['halted', 'stdout']) | map('from_json') | map(attribute='timeline') | max }}
+          changed_when: false
+          failed_when: false
+          when: to == 'latest'
+
+        - name: Look for commits that the archive still lacks
+          ansible.builtin.command: /usr/local/sbin/pg-ha-restore step unarchived
+          register: unarchived
+          changed_when: false
+          failed_when: false
+          when: to == 'latest'
+
+        - name: Read the state of the stopped members
+          ansible.builtin.command: /usr/local/sbin/pg-ha-restore step status
+          register: halted
+          changed_when: false
+
         # A point-in-time copy is already complete, unless a failover happened in the meantime.
         - name: Complete the copy
           ansible.builtin.include_tasks: tasks/follow.yml
@@ -172,6 +221,7 @@
               members: "{{ ansible_play_hosts | map('extract', hostvars, ['halted', 'stdout']) | map('from_json') | list }}"
               to: "{{ to | string }}"
               stopped: true
+              lacks: "{{ ansible_play_hosts | map('extract', hostvars, 'unarchived') | map(attribute='stdout', default='') | select | list }}"
 
     - name: Return to the previous data if the recovery failed
       ansible.builtin.include_tasks: tasks/undo-restore.yml
@@ -225,7 +275,12 @@
 
     - name: Start the replicas
       ansible.builtin.command: /usr/local/sbin/pg-ha-restore step start
+      environment:
+        PG_HA_BYTES: "{{ leading.stdout }}"
       changed_when: true
+
+    - name: Wait while the member advances
+      ansible.builtin.import_tasks: tasks/catch-up.yml
 
     - name: Wait until the replicas are rebuilt
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster settled 300
@@ -243,10 +298,9 @@
   gather_facts: false
   tasks:
     - name: Take a full backup
-      ansible.builtin.command: /usr/local/sbin/pg-ha-backup full
-      async: 1000000
-      poll: 2
-      changed_when: true
+      ansible.builtin.import_tasks: tasks/back-up.yml
+      vars:
+        backup_command: full
 
 - name: Finish the restore
   hosts: postgresql

@@ -217,6 +217,10 @@
             - not topology.holds_clients
             - updating.database
 
+        - name: Wait while the member advances
+          ansible.builtin.import_tasks: tasks/catch-up.yml
+          when: updating.database
+
         - *healthy
 
         - name: Query every database on this host

@@ -35,7 +35,7 @@ class Failure(Exception):
     """An error with a message for the administrator."""
 
 
-def run(*words: str, seconds: float = 330) -> str:
+def run(*words: str, seconds: float | None = 330) -> str:
     try:
         done = subprocess.run(
             words, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=seconds, check=False, cwd="/"
@@ -325,9 +325,9 @@ def convert(plan: Json, host: str) -> None:
         waiting = "SELECT name FROM pg_settings WHERE name = 'listen_addresses' AND pending_restart"
         until("Patroni to reload", 90, lambda: sql(waiting) or not listens_everywhere())
         if listens_everywhere():
-            run("hactl", "restart", plan["cluster"], host, "--role", "replica", "--force")
+            run("hactl", "restart", plan["cluster"], host, "--role", "replica", "--force", seconds=None)
         until("PostgreSQL to restart", 300, lambda: not listens_everywhere())
-        run("pg-ha-cluster", "settled", "300", seconds=3600)
+        run("pg-ha-cluster", "settled", "300", seconds=None)
         print("restarted PostgreSQL")
     if "pgbouncer" in roles and "0.0.0.0:6432" in run("ss", "-Hltn"):
         run("systemctl", "restart", "pgbouncer.service")

@@ -4,6 +4,8 @@
 #   discard HOST       deletes that copy
 #   reports PATTERN    expects the zip's own sign of a gap
 #   repair_archive     takes the backup that the guide asks for
+#   back_up            takes a backup
+#   restore_latest     restores the stopped cluster, whose leader was $a
 #   is_quiet           expects no such sign
 data=/var/lib/postgresql/$(topology "t['postgresql']['version']")/patroni
 ROWS="SELECT count(*), md5(string_agg(mark::text, '' ORDER BY mark)) FROM commits"
@@ -170,4 +172,104 @@ stale_leader() {
 	within 300 whole
 	refused 'does not exist' superuser "$a" 'TABLE only_here'
 	echo '= stale leader: stopped and rewound as printed'
+}
+
+# Boots that former leader, and waits until Patroni has offered its queue to the archive.
+boot_crashed() {
+	local since
+	since=$(date +%s)
+	lab power-on "$1"
+	within 180 says 'Trying to archive' on "$1" "journalctl -u patroni --since @$since"
+	within 180 on "$1" "journalctl -u patroni --since @$since | grep -E 'starting as a secondary|running pg_rewind'"
+}
+
+# $b leads while the repository is down, and crashes. $c reuses its timeline's number, so $b's WAL must stay out.
+crash_with_discarded_wal() {
+	cast
+	archive_all "$a"
+	for host in "$c" "$a"; do on "$host" 'systemctl stop patroni'; done
+	repository_down
+	within 90 promote "$b" failover
+	commit "$b" 8 local
+	abandoned=$(timeline "$b")
+	lab power-off "$b"
+	on "$c" 'systemctl start patroni'
+	within 120 promote "$c" failover
+	[ "$(timeline "$c")" = "$abandoned" ]
+	on "$a" 'systemctl start patroni'
+	repository_up
+	commit "$c" 3
+	archive_all "$c"
+	boot_crashed "$b"
+	on "$b" "systemctl stop patroni && rm -r $data && systemctl start patroni"
+	commit "$c" 8
+	within 300 whole
+	restores_everything 'a crashed leader returns with discarded WAL' "$c" "$a"
+	is_quiet
+}
+
+# $b's whole term falls into an outage of the repository, and the next leader continues its WAL.
+crash_with_good_wal() {
+	local crashed
+	cast
+	repository_down
+	within 90 promote "$b" switchover
+	within 120 whole
+	commit "$b" 8
+	crashed=$b
+	lab power-off "$crashed"
+	within 120 find_leader "$a" "$c"
+	repository_up
+	boot_crashed "$crashed"
+	cast
+	restores_everything 'a crashed leader returns with good WAL' "$a" "$b"
+	is_quiet
+}
+
+# After two changes of leader, the archive has $a's copy of the segment with the fork, and $c gets no history file.
+follow_without_history() {
+	local since
+	cast
+	within 90 promote "$b" switchover
+	cast
+	back_up
+	superuser "$a" 'INSERT INTO commits DEFAULT VALUES'
+	for host in "$c" "$b"; do on "$host" 'systemctl stop patroni'; done
+	archive_all "$a" local
+	on "$a" 'systemctl stop patroni'
+	repository_down
+	on "$b" 'systemctl start patroni'
+	within 120 promote "$b" failover
+	repository_up
+	on "$a" 'systemctl start patroni'
+	archive_all "$b"
+	on "$c" 'printf "#!/bin/sh\ncase \$* in *archive-get*.history*) exit 1 ;; esac\nexec /usr/bin/pgbackrest \"\$@\"\n" >/usr/local/bin/pgbackrest'
+	on "$c" 'chmod 755 /usr/local/bin/pgbackrest'
+	since=$(date +%s)
+	for change in : "rm -r $data"; do
+		on "$c" "systemctl stop patroni && $change && systemctl start patroni"
+		within 180 says '^streaming$' superuser "$c" 'SELECT status FROM pg_stat_wal_receiver'
+		within 180 whole
+		[ "$(superuser "$c" "$ROWS")" = "$(superuser "$b" "$ROWS")" ]
+	done
+	on "$c" "rm /usr/local/bin/pgbackrest && journalctl -u patroni --since @$since" >~/journal
+	says 'next timeline forks inside' cat ~/journal
+	not grep -e 'forked off' -e 'running pg_rewind' ~/journal
+	echo "= a replica without the history file, restarted and then rebuilt: streams, after $(grep -c 'forks inside' ~/journal) refusals of the old segment"
+}
+
+# The paused WAL writer keeps the leader from stopping, so Patroni kills it.
+restore_after_unclean_stop() {
+	local wanted
+	cast
+	archive_all "$a"
+	on "$a" "kill -STOP $(superuser "$a" "SELECT pid FROM pg_stat_activity WHERE backend_type IN ('walwriter', 'archiver')" | xargs)"
+	superuser "$a" 'INSERT INTO commits SELECT FROM generate_series(1, 500)'
+	wanted=$(superuser "$a" "$ROWS")
+	for host in "$b" "$c" "$a"; do on "$host" 'systemctl stop patroni'; done
+	says 'in production' on "$a" "/usr/lib/postgresql/*/bin/pg_controldata $data"
+	restore_latest
+	cast
+	[ "$(superuser "$b" "$ROWS")" = "$wanted" ]
+	echo "= latest after an unclean stop: has all ${wanted%|*} commits"
 }

@@ -30,6 +30,8 @@ SUMMARY, STATUS = "Sum up", "Show the status"
 # A playbook that only lacks a confirmation stops with this sentence.
 PREVIEW = re.compile(r"To (continue|go ahead), add -e really=yes")
 SLOW_SECONDS = 10
+# A command that exits with this status has printed its progress, and its task repeats it.
+RUNNING = 75
 RECAP = (
     "{host:<26} : ok={ok:<4} changed={changed:<4} unreachable={unreachable:<4} failed={failures:<4} "
     "skipped={skipped:<4} rescued={rescued:<4} ignored={ignored}"
@@ -166,6 +168,11 @@ class Brief(CallbackBase):
 
     def v2_runner_item_on_failed(self, result: Any) -> None:
         self.failed_items.setdefault(result._host.get_name(), []).append(result._result)
+
+    def v2_runner_retry(self, result: Any) -> None:
+        if result._result.get("rc") == RUNNING:
+            self._display.display(f"{self.heading()}  {result._host.get_name()}: {text(result._result['stdout'])}")
+            sys.stdout.flush()
 
     def v2_runner_on_ok(self, result: Any) -> None:
         task, values, host = result._task, result._result, result._host.get_name()

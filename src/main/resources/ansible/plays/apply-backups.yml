@@ -15,12 +15,9 @@
   tags: repository
   tasks:
     - name: Take a backup if one is due
-      ansible.builtin.command: /usr/local/sbin/pg-ha-backup due
-      async: 1000000
-      poll: 2
-      check_mode: false
-      register: taken
-      changed_when: taken.stdout | default("") != ""
+      ansible.builtin.import_tasks: ../tasks/back-up.yml
+      vars:
+        backup_command: due
       when: not ansible_check_mode
 
 - name: Schedule backups and backup checks

@@ -1,5 +1,5 @@
 - name: Wait for the leader and its replicas
-  hosts: postgresql[0]
+  hosts: postgresql
   any_errors_fatal: true
   gather_facts: false
   tasks:
@@ -9,6 +9,11 @@
       changed_when: false
       failed_when: false
       check_mode: false
+      run_once: true
+
+    - name: Wait while the member advances
+      ansible.builtin.import_tasks: ../tasks/catch-up.yml
+      when: healthy.rc != 0 and not ansible_check_mode
 
     # The wait is short if nothing was started. The timeout is extended while a new replica is being cloned.
     - name: Wait until the cluster is healthy
@@ -19,7 +24,7 @@
       poll: 2
       check_mode: false
       changed_when: false
-      when: healthy.rc != 0
+      when: healthy.rc != 0 and inventory_hostname == groups.postgresql[0]
 
 - name: Prepare the members
   hosts: postgresql

@@ -45,9 +45,12 @@
         ca_path: "{{ topology.authority or omit }}"
         status_code: [200, 503]
       register: answer
-      # A member that already has data might replay WAL for a long time. Clients don't have to wait for
-      # the replay.
-      until: (answer.json | default({})).state | default('') in ['running', 'creating replica'] + (['starting'] if born.stat.exists else [])
+      # A member that already has data might replay WAL for a long time, and Patroni calls it stopped during a rewind.
+      # Clients don't have to wait for either, and a later play follows the progress.
+      until: >-
+        (answer.json | default({})).state | default('') in ['running', 'creating replica']
+        + (['starting'] if born.stat.exists else [])
+        + (['starting', 'stopped', 'crashed'] if answer.attempts | default(0) > 60 else [])
       retries: 300
       delay: 2
 

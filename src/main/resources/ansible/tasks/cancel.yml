@@ -9,6 +9,9 @@
       vars:
         upgrade_playbook: "{{ change }}"
 
+    - name: Wait while the member advances
+      ansible.builtin.import_tasks: catch-up.yml
+
     - name: Wait until the replicas are streaming
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster settled 300
       async: 1000000

@@ -5,6 +5,9 @@
     argv: [/usr/local/sbin/pg-ha-restore, step, "{{ 'wait' if launched | default(false) else 'launch' }}", "{{ kind }}"]
     stdin: "{{ request | to_json }}"
   delegate_to: "{{ worker }}"
+  vars:
+    # Reconnects for about a minute.
+    ansible_ssh_retries: 6
   run_once: true
   register: job
   changed_when: job.rc | default(1) == 0

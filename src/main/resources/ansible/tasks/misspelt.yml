@@ -7,6 +7,7 @@
     pg_ha_yes: y|yes|true|on|1
     pg_ha_values:
       to: "{{ groups.postgresql | map('regex_escape') | join('|') }}|first|second|latest|[0-9]{4}-[0-9-]{5}.+"
+      copy_on: "{{ groups.postgresql | map('regex_escape') | join('|') }}"
       database: '[\w-]+'
       drain: '[0-9]+'
       method: physical|logical|dump

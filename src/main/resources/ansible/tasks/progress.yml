@@ -2,6 +2,9 @@
 # because Ansible limits how deeply includes can nest.
 - name: Wait for the copy
   ansible.builtin.command: /usr/local/sbin/pg-ha-upgrade progress {{ pg_ha_interval | default(5) }}
+  vars:
+    # Reconnects for about a minute.
+    ansible_ssh_retries: 6
   register: progress
   changed_when: false
 

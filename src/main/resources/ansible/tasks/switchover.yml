@@ -67,6 +67,9 @@
         msg: "{{ switch_taken.stderr | default('') or switch_done.stderr | default('') or 'The switchover was interrupted. See hactl list.' }}"
       when: switch_done.rc | default(1) != 0
 
+    - name: Wait while the member advances
+      ansible.builtin.import_tasks: catch-up.yml
+
     - name: Wait until the candidate is the leader and the cluster is healthy
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster leader
       register: switch_leader

@@ -21,17 +21,32 @@ def open_file() -> str:
     return sql("SELECT pg_walfile_name(pg_current_wal_insert_lsn())")
 
 
-def wait_while(busy: Callable[[], bool], problem: str) -> bool:
+def oldest_queued() -> str:
+    return min((path.name for path in wal().glob("archive_status/*.ready")), default="")
+
+
+def left_to_compare() -> int:
+    try:
+        return sum(path.stat().st_size for path in state().glob("inherited.*"))
+    except FileNotFoundError:
+        return 0
+
+
+def wait_while(busy: Callable[[], bool], progress: Callable[[], object], problem: str) -> bool:
     """Returns whether it had to wait."""
-    for seconds in range(PATIENCE):
-        if not busy():
-            return seconds > 0
+    seen, idle = None, 0
+    while busy():
+        now = progress()
+        seen, idle = now, idle + 1 if now == seen else 0
+        if idle >= PATIENCE:
+            raise Failure(f"{problem} See journalctl -u patroni on the leader.")
         time.sleep(1)
-    raise Failure(f"{problem} See journalctl -u patroni on the leader.")
+    return seen is not None
 
 
 def await_file(name: str) -> None:
-    wait_while((wal() / f"archive_status/{name}.ready").exists, f"{name} is still waiting to be archived.")
+    status = wal() / f"archive_status/{name}.ready"
+    wait_while(status.exists, oldest_queued, f"{name} is still waiting to be archived.")
 
 
 def is_repairing() -> bool:
@@ -48,6 +63,7 @@ def is_repairing() -> bool:
 def await_repair() -> bool:
     return wait_while(
         is_repairing,
+        left_to_compare,
         "This leader hasn't compared its WAL with the repository since its promotion, so a restore might end early.",
     )
 

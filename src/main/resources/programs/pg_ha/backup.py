@@ -5,15 +5,18 @@
   pg-ha-backup full         takes a full backup now. Run it on the backup host, or on the leader if there is none
   pg-ha-backup diff         likewise, but only saves the changes since the last full backup
   pg-ha-backup due          takes a backup if one is due or WAL is missing. Run by pg-ha-backup.timer
+  pg-ha-backup progress     waits for a running backup. After a minute, prints its progress and exits with 75
   pg-ha-backup reach        succeeds if the repository can be read
   pg-ha-backup own          fails if the repository belongs to another cluster
   pg-ha-backup check        like status, but also fails for a day after WAL was lost. Run by pg-ha-backup-check.timer
   pg-ha-backup acknowledge  clears that alert
 """
 
+import contextlib
 import datetime
 import fcntl
 import itertools
+import re
 import shutil
 import sys
 import time
@@ -21,7 +24,7 @@ from collections.abc import Callable, Iterator
 
 from pg_ha import archiver, config, lost_wal, sites
 from pg_ha.repository import FOREIGN, SEGMENT, Chain, Repository, choose, last_timeline, pgbackrest, position, state
-from pg_ha.system import Failure, become_postgres, dispatch, leads, sql, utc, write
+from pg_ha.system import RUNNING, Failure, become_postgres, dispatch, leads, sql, utc, write
 
 DAY = 86400
 STANDBY = "This site is the standby. The leading site takes the backups."
@@ -218,6 +221,18 @@ def take(kind: str | None, *, promoted: bool = False) -> None:
             print(f"took a {kind} backup")
 
 
+def progress() -> None:
+    with (state() / "running").open("a", encoding="utf-8") as lock:
+        for _ in range(60):
+            with contextlib.suppress(BlockingIOError):
+                fcntl.flock(lock, fcntl.LOCK_SH | fcntl.LOCK_NB)
+                return
+            time.sleep(1)
+    done = re.search(r"[\d.]+% complete", pgbackrest("info"))
+    print(f"The backup is {done[0] if done else 'running'}.")
+    sys.exit(RUNNING)
+
+
 VERBS: dict[str, Callable[[], object]] = {
     "status": lambda: status(Repository()),
     "list": lambda: print(pgbackrest("info")),
@@ -228,6 +243,7 @@ VERBS: dict[str, Callable[[], object]] = {
     # Listing the bucket is the only way to confirm that it exists.
     "reach": lambda: (pgbackrest("repo-ls"), Repository()),
     "own": lambda: require_own(Repository()),
+    "progress": progress,
     "check": check,
     "acknowledge": lambda: lost_wal.record().unlink(missing_ok=True),
 }

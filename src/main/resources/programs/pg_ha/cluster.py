@@ -1,7 +1,8 @@
 """Shows the state of the cluster and applies the shared settings from this host's config file. Run as root.
 
 pg-ha-cluster healthy      succeeds if there is one leader and all replicas are replicating, or prints the problem
-pg-ha-cluster settled N    waits up to N seconds for a healthy cluster, counted from the end of the last clone
+pg-ha-cluster settled N    waits up to N seconds for a healthy cluster, counted from the last progress
+pg-ha-cluster catch-up     follows this member's clone, rewind or replay, and exits with 75 while that advances
 pg-ha-cluster leader       prints the leader
 pg-ha-cluster candidate    prints the best member for a switchover
 pg-ha-cluster differences  lists settings in etcd that differ from bootstrap.dcs in /etc/patroni/config.yml
@@ -13,14 +14,15 @@ pg-ha-cluster renew-slot S drops the invalidated slot S on this host, so that Pa
 
 import contextlib
 import copy
+import sys
 import time
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-from pg_ha import commits, config, patroni, sites, strict
+from pg_ha import activity, commits, config, patroni, sites, strict
 from pg_ha.patroni import Json, ask
-from pg_ha.system import Failure, become_postgres, dispatch, sql
+from pg_ha.system import RUNNING, Failure, become_postgres, dispatch, sql
 
 # These settings can't be lower on a replica than on the leader.
 NOT_LESS_THAN_THE_LEADER = (
@@ -36,6 +38,8 @@ LEADER_FIRST = Path("/var/lib/pg-ha/pending/leader-first")
 STRICT_MODE = Path("/etc/patroni/strict_mode.conf")
 # Don't switch over to a member that lags by more than this many bytes. A planned switchover must not lose any data.
 MOST_LAG = 16 * 1024 * 1024
+# Seconds between two lines of progress, and without progress until catch-up stops waiting.
+REPORT_EVERY, LONGEST_STALL = 30, 180
 
 # A setting's name, its value in etcd and its value in the file.
 Difference = tuple[str, Any, Any]
@@ -138,37 +142,65 @@ def at_work(copied: set[str]) -> bool:
     return any(found.get(name) in ("creating replica", "starting") for name in copied)
 
 
-def replayed_from_archive() -> set[int]:
-    """Returns the positions of members that are far behind and are replaying WAL from the archive."""
+def catching_up() -> dict[str, int]:
+    """Returns the replay positions of members that are far behind, and that the leader doesn't count as streaming."""
     try:
-        found = [
-            ask("/patroni", host=member["host"]).get("xlog", {})
-            for member in ask("/cluster")["members"]
-            if isinstance(member.get("lag"), int) and member["lag"] > 2 * MOST_LAG
-        ]
+        found = ask("/cluster")["members"]
+        streaming = {
+            standby["application_name"]
+            for leader in filter(leads, found)
+            for standby in ask("/patroni", host=leader["host"]).get("replication", [])
+            if standby["state"] == "streaming"
+        }
+        return {
+            member["name"]: ask("/patroni", host=member["host"]).get("xlog", {}).get("replayed_location") or 0
+            for member in found
+            if member["name"] not in streaming and isinstance(member.get("lag"), int) and member["lag"] > 2 * MOST_LAG
+        }
     except Failure:
-        return set()
-    # Until a member starts streaming, Patroni reports its replay position as the received position.
-    positions = [(wal.get("replayed_location") or 0, wal.get("received_location") or 0) for wal in found]
-    return {replayed for replayed, received in positions if replayed >= received}
+        return {}
+
+
+def is_up() -> bool:
+    """Returns whether this host's member leads or streams."""
+    name = config.section("host").text("name")
+    with contextlib.suppress(Failure):
+        for leader in filter(leads, ask("/cluster")["members"]):
+            standbys = ask("/patroni", host=leader["host"]).get("replication", [])
+            streams = any(one["application_name"] == name and one["state"] == "streaming" for one in standbys)
+            return leader["name"] == name or (streams and ask("/patroni")["state"] == "running")
+    return False
+
+
+def catch_up() -> None:
+    """The playbooks repeat this on each host, because only that host sees its rewind or early replay."""
+    began, deadline = time.monotonic(), activity.Deadline(LONGEST_STALL)
+    while not is_up() and not deadline.has_passed():
+        if deadline.moved > began + REPORT_EVERY:
+            print(deadline.seen)
+            sys.exit(RUNNING)
+        if not deadline.seen and time.monotonic() > began + REPORT_EVERY:
+            return
+        time.sleep(1)
 
 
 def settled(seconds: str) -> None:
     if not seconds.isdecimal():
         raise Failure(f"{seconds} is not a number of seconds")
-    end = time.monotonic() + int(seconds)
     copied: set[str] = set()
-    seen: set[int] = set()
+
+    def progress() -> object:
+        if at_work(copied):
+            return time.monotonic()
+        return catching_up() or (not is_up() and activity.describe())
+
+    deadline = activity.Deadline(int(seconds), progress)
     while True:
         try:
             in_quorum()
             return
         except Failure:
-            progress = replayed_from_archive() - seen
-            seen |= progress
-            if at_work(copied) or progress:
-                end = time.monotonic() + int(seconds)
-            elif time.monotonic() > end:
+            if deadline.has_passed():
                 raise
         time.sleep(2)
 
@@ -302,6 +334,7 @@ def main(words: Sequence[str]) -> None:
         {
             "healthy": members,
             "settled": settled,
+            "catch-up": catch_up,
             "leader": lambda: print(members()[0]["name"]),
             "candidate": lambda: print(candidate()),
             "differences": differences,

@@ -5,21 +5,21 @@ import contextlib
 import dataclasses
 import datetime
 import json
-import os
 import re
 import shlex
 import shutil
 import time
 from pathlib import Path
 
-from pg_ha import config
+from pg_ha import config, space
 from pg_ha.jobs import report
-from pg_ha.repository import SEGMENT, Backup, Chain, Repository, choose, pgbackrest, position, state
-from pg_ha.system import Failure, run, sql, utc, write
+from pg_ha.repository import SEGMENT, Backup, Chain, Repository, choose, patiently, pgbackrest, position, state
+from pg_ha.system import CommandFailure, Failure, run, sql, utc, write
 
 # A file inside a copy that says how far the copy has come.
 NOTE = "pg-ha-copy.json"
 AUTO = "postgresql.auto.conf"
+LEAST_FREE = 256 << 20
 # Roles and databases can have their own defaults, which must not stop these programs.
 SESSION = (
     "-c default_transaction_read_only=off -c statement_timeout=0 -c idle_in_transaction_session_timeout=0 "
@@ -42,15 +42,6 @@ def control(folder: Path, field: str) -> str:
     except Failure:
         return ""
     return found[1] if found else ""
-
-
-def size_of(folder: Path) -> int:
-    total = 0
-    for parent, _, names in os.walk(folder):
-        for name in names:
-            with contextlib.suppress(FileNotFoundError):
-                total += Path(parent, name).lstat().st_blocks * 512
-    return total
 
 
 def moment_of(text: str) -> float | None:
@@ -118,9 +109,14 @@ def covering(text: str, repository: Repository) -> Plan:
         otherwise = "use to=reachable to restore up to that point"
         if moment and later:
             otherwise = f"one after {utc(later[0])}"
+        advice = f"Choose an earlier time, or {otherwise}."
+        if not gap and not later:
+            advice = (
+                "A running leader archives once a minute, so wait a minute, and repeat this with the same time. "
+                "Only use to=latest if nothing has been committed since that time."
+            )
         raise Failure(
-            f"The archived WAL {'has a gap after' if gap else 'ends with'} the file uploaded at {utc(until)}. "
-            f"Choose an earlier time, or {otherwise}."
+            f"The archived WAL {'has a gap after' if gap else 'ends with'} the file uploaded at {utc(until)}. {advice}"
         )
     return Plan(chain, moment, last, until)
 
@@ -161,13 +157,8 @@ def plan(text: str, *replaced: Path) -> Plan:
     # Report a mistyped time without waiting for the repository.
     moment_of(text)
     chosen = from_either_site(text) if config.has("repositories") else covering(text, Repository())
-    size = chosen.chain.backup["info"]["size"]
-    free = shutil.disk_usage(data().parent).free + sum(map(size_of, replaced))
-    if size * 1.2 > free:
-        raise Failure(
-            f"The backup needs {size >> 20} MB plus space for WAL, but {data().parent} has only {free >> 20} MB free. "
-            "Run pg-ha-restore discard, delete before-restore-* there if you no longer need it, or enlarge the disk."
-        )
+    way_on = "Run pg-ha-restore discard, delete before-restore-* if you no longer need it, or use a member's space."
+    space.require_for_copy(data().parent, chosen.chain.backup["info"]["size"], way_on, replaced)
     return chosen
 
 
@@ -175,10 +166,12 @@ def unpack(backup: Backup, folder: Path, processes: int) -> None:
     folder.mkdir(mode=0o700, exist_ok=True)
     size = backup["info"]["size"] >> 20
     report(f"Fetching backup {backup['label']}: 0 of {size} MB.")
-    with concurrent.futures.ThreadPoolExecutor(1) as pool:
-        restore = pool.submit(
-            pgbackrest,
+
+    def fetch() -> str:
+        return pgbackrest(
             "restore",
+            # After a broken connection, pgBackRest keeps each file whose checksum is right.
+            "--delta" if any(folder.iterdir()) else "--no-delta",
             f"--set={backup['label']}",
             f"--pg1-path={folder}",
             "--target-timeline=current",
@@ -186,8 +179,11 @@ def unpack(backup: Backup, folder: Path, processes: int) -> None:
             f"--spool-path={state()}/spool",
             seconds=None,
         )
+
+    with concurrent.futures.ThreadPoolExecutor(1) as pool:
+        restore = pool.submit(patiently, fetch)
         while concurrent.futures.wait([restore], timeout=5).not_done:
-            report(f"Fetching backup {backup['label']}: {min(size, size_of(folder) >> 20)} of {size} MB.")
+            report(f"Fetching backup {backup['label']}: {min(size, space.size_of(folder) >> 20)} of {size} MB.")
         restore.result()
     # pgBackRest's recovery settings would override ours and Patroni's.
     auto = folder / AUTO
@@ -267,6 +263,9 @@ class Copy:
             "hot_standby": "off",
             # Replay needs a slot for each prepared transaction.
             "max_prepared_transactions": control(self.folder, "max_prepared_xacts setting"),
+            # These two size the lock table, which a table with many partitions needs.
+            "max_connections": control(self.folder, "max_connections setting"),
+            "max_locks_per_transaction": control(self.folder, "max_locks_per_xact setting"),
         }
         options = " ".join(f"-c {shlex.quote(f'{name}={value}')}" for name, value in (own | settings).items())
         self.log.write_text("")
@@ -282,6 +281,12 @@ class Copy:
             return False
         return ready and self.sql("SELECT pg_is_in_recovery()") == "f"
 
+    def protect_member(self) -> None:
+        """The copy can outgrow its backup, and shares the member's disk."""
+        if shutil.disk_usage(self.folder).free < LEAST_FREE:
+            self.discard()
+            raise Failure(f"The copy was deleted, because it had almost filled the disk. {space.GUIDE}")
+
     def log_tail(self) -> str:
         with self.log.open("rb") as log:
             log.seek(max(0, self.log.stat().st_size - 16384))
@@ -296,6 +301,7 @@ class Copy:
             self.start(chosen.recovery() | settings)
             shown = ""
             while not self.recovered():
+                self.protect_member()
                 names = re.findall(r'restored log file "([0-9A-F]{24})"', self.log_tail())
                 done = int(names[-1][8:16] + names[-1][22:], 16) - first + 1 if names else 0
                 line = f"Replaying WAL: file {done} of at most {max(done, chosen.last_wal - first + 1)}."
@@ -303,7 +309,7 @@ class Copy:
                     report(line)
                 shown = line
                 time.sleep(0.25)
-        except Failure:
+        except CommandFailure:
             self.discard()
             lines = self.log_tail().splitlines()[-12:]
             raise Failure("\n".join([f"Recovery failed. From {self.log}:", *lines])) from None

@@ -8,11 +8,12 @@ import contextlib
 import time
 
 from pg_ha import member
-from pg_ha.copies import AUTO, NOTE, REPLACEMENT, control, data, plan, size_of
-from pg_ha.repository import SEGMENT, Chain, Repository, position
+from pg_ha.copies import AUTO, NOTE, REPLACEMENT, control, data, plan
+from pg_ha.repository import SEGMENT, Chain, Repository, patiently, position
+from pg_ha.space import size_of
 from pg_ha.system import Failure
 
-# Seconds for the new leader to archive the start of its timeline.
+# How often to look for the start of the new leader's timeline, a second apart.
 PATIENCE = 60
 
 
@@ -27,7 +28,7 @@ def is_prepared() -> bool:
 def prepare(target: str, processes: int) -> None:
     if is_prepared():
         return
-    chosen = plan(target, REPLACEMENT.folder)
+    chosen = patiently(lambda: plan(target, REPLACEMENT.folder))
     REPLACEMENT.fetch(chosen.chain.backup, processes)
     stop: dict[str, object] = {"recovery_target_action": "shutdown"}
     if not chosen.moment:
@@ -39,6 +40,7 @@ def prepare(target: str, processes: int) -> None:
     with contextlib.suppress(Failure):
         REPLACEMENT.start(chosen.recovery() | stop)
     while REPLACEMENT.runs():
+        REPLACEMENT.protect_member()
         time.sleep(1)
     if control(REPLACEMENT.folder, "Database cluster state") != "shut down in recovery":
         REPLACEMENT.discard()
@@ -48,10 +50,10 @@ def prepare(target: str, processes: int) -> None:
 
 def archived(timeline: int, lsn: int) -> Chain:
     """Without the new timeline's first file, PostgreSQL would take the old timeline's, and pass the fork."""
-    end = time.monotonic() + PATIENCE
-    while time.monotonic() < end:
+    for _ in range(PATIENCE):
+        repository = patiently(Repository)
         with contextlib.suppress(Failure):
-            chain = Chain(Repository(), timeline)
+            chain = Chain(repository, timeline)
             if chain.wal()[0] >= lsn // SEGMENT - 1:
                 return chain
         time.sleep(1)

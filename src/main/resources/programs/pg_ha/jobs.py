@@ -7,12 +7,10 @@ import time
 from pathlib import Path
 from typing import Any
 
-from pg_ha.system import Failure, run
+from pg_ha.system import RUNNING, Failure, run
 
 FOLDER = Path("/run/pg-ha-restore")
 PROGRESS = "... "
-# The exit status while a job is still running: EX_TEMPFAIL in sysexits.h.
-RUNNING = 75
 
 Request = dict[str, Any]
 

@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import os
 import shutil
 import ssl
 import time
@@ -9,7 +10,10 @@ import urllib.request
 from pathlib import Path
 from typing import Any
 
-from pg_ha import config, sites
+import yaml
+
+from pg_ha import config, last_wal, sites, space
+from pg_ha.activity import Deadline
 from pg_ha.copies import COMPLETE, NOTE, REPLACEMENT, control, data, program
 from pg_ha.jobs import Job
 from pg_ha.phases import CANCELLING, REVERSIBLE, Member, Record
@@ -62,7 +66,9 @@ def status() -> Member:
         "busy": next((name for marker, name in OTHER_PLAYBOOKS.items() if (PENDING / marker).exists()), ""),
         "system": control(data(), "Database system identifier"),
         "checkpoint": control(data(), "Latest checkpoint location"),
-        "timeline": max((int(path.stem, 16) for path in wal.glob("????????.history")), default=1),
+        "timeline": last_wal.timeline(),
+        "primary": last_wal.is_primary(),
+        "shut_down": last_wal.is_shut_down(),
         "unarchived": any(wal.glob("archive_status/" + "?" * 24 + ".ready")),
     }
 
@@ -71,6 +77,12 @@ def begin(target: str, began: str) -> None:
     if record().get("began") != int(began):
         write(RECORD, json.dumps({"target": target, "began": int(began), "changed": int(began), "phase": "copying"}))
     write(PENDING / "restore", target)
+
+
+def checkpoint() -> None:
+    """Patroni kills a leader whose shutdown has too much to write (primary_stop_timeout)."""
+    if leads():
+        as_postgres("psql", MEMBER_PORT, "-XAtwc", "CHECKPOINT", seconds=PATIENCE)
 
 
 def stop(which: str) -> None:
@@ -87,7 +99,7 @@ def stop(which: str) -> None:
         run("systemctl", "disable", "--no-reload", "--now", "patroni.service")
     # In maintenance mode, Patroni leaves PostgreSQL running.
     if runs():
-        as_postgres("pg_ctl", "stop", "-D", data(), "-m", "fast", "-t", "300")
+        as_postgres("pg_ctl", "stop", "-D", data(), "-m", "fast", "-t", "86400")
     print(json.dumps(status()))
 
 
@@ -95,17 +107,28 @@ def holds_restored_data() -> bool:
     return (data() / NOTE).exists()
 
 
+def shared_settings() -> dict[str, Any]:
+    """The member's data might have been deleted to make room for the copy."""
+    try:
+        if data().exists():
+            return dict(json.loads((data() / SHARED).read_text()))
+        return dict(yaml.safe_load(run("/usr/local/sbin/hactl", "show-config", seconds=60)) or {})
+    except (FileNotFoundError, ValueError, Failure):
+        return {}
+
+
 def keep_shared_settings() -> None:
     """Gives the copy the current settings. Turns off maintenance mode, in which PostgreSQL wouldn't start."""
-    with contextlib.suppress(FileNotFoundError, ValueError):
-        settings = json.loads((data() / SHARED).read_text())
-        settings.pop("pause", None)
-        systems = {control(folder, "Database system identifier") for folder in (data(), COMPLETE.folder)}
-        if config.has("sites") and len(systems) > 1:
-            # This site was rebuilt empty and lost its term. It must outrank a lost site that returns.
-            settings[sites.TERM] = int(time.time())
-        # Write as postgres, who owns the folder.
-        run("runuser", "-u", "postgres", "--", "tee", COMPLETE.folder / SHARED, text=json.dumps(settings))
+    settings = shared_settings()
+    if not settings:
+        return
+    settings.pop("pause", None)
+    systems = {control(folder, "Database system identifier") for folder in (data(), COMPLETE.folder)}
+    if config.has("sites") and len(systems) > 1:
+        # This site was rebuilt empty and lost its term. It must outrank a lost site that returns.
+        settings[sites.TERM] = int(time.time())
+    # Write as postgres, who owns the folder.
+    run("runuser", "-u", "postgres", "--", "tee", COMPLETE.folder / SHARED, text=json.dumps(settings))
 
 
 def swap() -> None:
@@ -116,7 +139,7 @@ def swap() -> None:
     if guided:
         aside = Path(record().get("aside", aside))
         save(phase="swapping", aside=str(aside))
-    if COMPLETE.folder.exists():
+    if COMPLETE.folder.exists() and not aside.exists():
         keep_shared_settings()
     if data().exists() and not holds_restored_data():
         data().rename(aside)
@@ -170,11 +193,23 @@ def lead() -> None:
     if not (data() / "PG_VERSION").exists():
         raise Failure(f"{name} has no data, so Patroni would create an empty cluster.")
     start()
-    end = time.monotonic() + PATIENCE
+    deadline = Deadline(PATIENCE)
     while not has_leader():
-        if time.monotonic() > end:
+        if deadline.has_passed():
             raise Failure(f"{name} didn't become the leader within {PATIENCE} s. See journalctl -u patroni there.")
         time.sleep(0.5)
+    print(space.size_of(data() / "base"))
+
+
+def rejoin() -> None:
+    """Starts a replica if its clone fits. The playbook passes the size that the leader has printed."""
+    if not data().exists():
+        way_on = (
+            "The leader runs with the restored data. Check that data, delete before-restore-* on this host, "
+            "and run the same command again."
+        )
+        space.require(data().parent, int(os.environ.get("PG_HA_BYTES") or 0), way_on, (REPLACEMENT.folder,))
+    start()
 
 
 def undo() -> None:
@@ -205,6 +240,7 @@ def restart(which: str) -> None:
         return
     if "led" in now:
         start()
+        reload_units()
     for copy in (REPLACEMENT, COMPLETE):
         (copy.folder / NOTE).unlink(missing_ok=True)
         shutil.rmtree(copy.folder, ignore_errors=True)
@@ -212,8 +248,14 @@ def restart(which: str) -> None:
     RECORD.unlink()
 
 
+def reload_units() -> None:
+    """The steps above skip this while the cluster is down. Without it, systemctl warns that a unit has changed."""
+    run("systemctl", "daemon-reload")
+
+
 def finish() -> None:
     Job("cluster").stop()
+    reload_units()
     if record():
         save(phase="done")
     aside = record().get("aside")

@@ -124,6 +124,14 @@ def recovery(members: list[Member], target: str, *, stopped: bool) -> dict[str, 
         return {"to": target, "mark": "", "replay": False, "unarchived": []}
     # The end of the archive is only final while the cluster stays stopped.
     mark += "".join(f" {member['checkpoint']}" for member in members)
-    leaders = [member for member in members if member["record"].get("led") and member["unarchived"]]
-    unarchived = [member["system"] for member in leaders] if target == "latest" else []
-    return {"to": target, "mark": mark, "replay": True, "unarchived": unarchived}
+    if target != "latest":
+        return {"to": target, "mark": mark, "replay": True, "unarchived": []}
+    newest_timeline = max(member["timeline"] for member in members)
+    closed = [member for member in members if member["shut_down"] and not member["unarchived"]]
+    return {
+        "to": target,
+        "mark": mark,
+        "replay": True,
+        "unarchived": [member["system"] for member in members if member["record"].get("led") and member not in closed],
+        "closed": [member["system"] for member in closed if member["timeline"] == newest_timeline],
+    }

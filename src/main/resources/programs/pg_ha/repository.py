@@ -3,9 +3,11 @@
 import json
 import os
 import re
+import sys
 import time
+from collections.abc import Callable
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 
 from pg_ha import config
 from pg_ha.system import CommandFailure, Failure, run, utc
@@ -24,6 +26,7 @@ FOREIGN = (
 
 # One entry of "backup" in the output of pgbackrest info.
 Backup = dict[str, Any]
+T = TypeVar("T")
 
 
 def state() -> Path:
@@ -112,6 +115,29 @@ def pgbackrest(*words: str, seconds: float | None = 120) -> str:
             if failure.status != LOCKED or time.monotonic() > end:
                 raise CommandFailure(explained(str(failure)), failure.status) from None
         time.sleep(0.5)
+
+
+def patiently(action: Callable[[], T]) -> T:
+    """Repeats an action while the repository is unreachable. Another error, such as a wrong passphrase, ends it."""
+    waited, repeated = 0.0, False
+    while True:
+        began = time.monotonic()
+        try:
+            return action()
+        except Failure as failure:
+            backups = config.section("backups")
+            if not re.search(backups.text("passing_faults"), str(failure)):
+                # A connection can break with many messages, so any other error gets one more try, without a pause.
+                if repeated:
+                    raise
+                repeated = True
+                continue
+            # A longer attempt was mostly work.
+            waited, repeated = waited + 5 + min(60, time.monotonic() - began), False
+            if waited > backups.number("patience"):
+                raise
+        print("The connection failed, so pgBackRest tries again.", file=sys.stderr, flush=True)
+        time.sleep(5)
 
 
 def position(lsn: str) -> int:

@@ -22,10 +22,10 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from pg_ha import archiver, config, copies, head_start, member, phases, tables
+from pg_ha import archiver, config, copies, head_start, last_wal, member, phases, tables
 from pg_ha.copies import AUTO, COMPLETE, REHEARSAL, REPLACEMENT, TABLES, Copy, data, moment_of, plan
 from pg_ha.jobs import Job, Request, report
-from pg_ha.repository import SEGMENT, Chain, Repository, pgbackrest, position, state
+from pg_ha.repository import SEGMENT, Chain, Repository, patiently, pgbackrest, position, state
 from pg_ha.system import Failure, become_postgres, dispatch, leads, sql, sync
 
 KINDS = ("cluster", "rehearsal", "table")
@@ -130,6 +130,15 @@ def current_passwords() -> dict[str, str]:
     }
 
 
+def require_archived(request: Request, system: str | None) -> None:
+    if request.get("lacks") or system in request["unarchived"]:
+        until = f", which reach {max(request['lacks'])}" if request.get("lacks") else ""
+        raise Failure(
+            f"The leader couldn't archive its last changes{until}. "
+            "Fix archiving, or accept losing them with -e to=reachable."
+        )
+
+
 def recover(request: Request) -> None:
     """Prepares the copy that will replace the cluster's data. See phases.recovery for the request."""
     target, passwords = request["to"], current_passwords()
@@ -139,13 +148,9 @@ def recover(request: Request) -> None:
         if COMPLETE.note().get("ready") == ready:
             print(COMPLETE.note()["last"])
             return
-        chosen = plan(target, REPLACEMENT.folder, COMPLETE.folder)
+        chosen = patiently(lambda: plan(target, REPLACEMENT.folder, COMPLETE.folder))
         system = chosen.chain.repository.system
-        if system in request["unarchived"]:
-            raise Failure(
-                "The leader couldn't archive its last changes. "
-                "Fix archiving, or accept losing them with -e to=reachable."
-            )
+        require_archived(request, system)
         COMPLETE.discard()
         REPLACEMENT.fetch(chosen.chain.backup, cores())
         if not request["replay"]:
@@ -156,6 +161,8 @@ def recover(request: Request) -> None:
                 shutil.copy(history, REPLACEMENT.folder / "pg_wal")
         # Without an archive_command, the new timeline's WAL stays in pg_wal until Patroni starts.
         last = REPLACEMENT.replay(chosen, {"archive_mode": "on"})
+        if target == "latest" and system not in request.get("closed", []):
+            last += " Any later commits aren't in the archive, so this restore lacks them."
         # The passwords might have changed since the recovery target.
         REPLACEMENT.sql(
             "SET log_statement = none; SET log_min_error_statement = panic;"
@@ -186,7 +193,8 @@ def replica(*options: str) -> None:
     become_postgres()
     leader = next(option for option in options if option.startswith("--connstring=")).split("=", 1)[1]
     system, timeline, lsn, _ = sql("IDENTIFY_SYSTEM", "-d", leader + " replication=true").split("|")
-    repository = Repository()
+    # Without a prepared copy, Patroni can clone the leader at once.
+    repository = patiently(Repository) if head_start.is_prepared() else Repository()
     if repository.system != system:
         raise Failure("The repository has no backup of this cluster.")
     if head_start.is_prepared():
@@ -229,8 +237,9 @@ def launch(kind: str) -> None:
     request = given()
     job = Job(kind)
     if kind == "cluster":
+        lacks = {"lacks": request.get("lacks", [])}
+        request = phases.recovery(request["members"], request["to"], stopped=request["stopped"]) | lacks
         # The start time keeps a copy from an earlier restore from being reused.
-        request = phases.recovery(request["members"], request["to"], stopped=request["stopped"])
         request["mark"] += f" {member.record()['began']}"
     elif job.runs() and job.request() != request:
         print(f"Another run is still busy: {job.progress()} Wait for it, or run {phases.CANCEL}.", file=sys.stderr)
@@ -258,10 +267,13 @@ STEPS: dict[str, Callable[..., object]] = {
     "launch-replica": lambda target: Job("cluster").start({"to": target, "replica": member.record()["began"]}),
     "wait": lambda kind: Job(kind).wait(),
     "begin": member.begin,
+    "checkpoint": member.checkpoint,
     "stop": member.stop,
+    "archive-rest": last_wal.archive,
+    "unarchived": last_wal.print_unarchived,
     "commit": member.commit,
     "lead": member.lead,
-    "start": member.start,
+    "start": member.rejoin,
     "finish": member.finish,
     "undo": member.undo,
     "restart": member.restart,

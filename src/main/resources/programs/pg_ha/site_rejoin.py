@@ -9,7 +9,7 @@ from pathlib import Path
 
 import yaml
 
-from pg_ha import config, logins, patroni, site_start, sites
+from pg_ha import activity, config, logins, patroni, site_start, sites
 from pg_ha.patroni import Json, ask
 from pg_ha.site_link import (
     MARK,
@@ -289,9 +289,9 @@ def rewind() -> None:
 
 
 def wait_for_rewinds(source: str) -> None:
-    end = time.monotonic() + PATIENCE
+    deadline = activity.Deadline(PATIENCE)
     while not attempt(lambda: streams(source) and on_timeline_of(source)):
-        if time.monotonic() > end:
+        if deadline.has_passed():
             raise Failure(
                 "This site doesn't stream yet. See journalctl -u patroni. If it is still rewinding or replaying WAL, "
                 "run the same command again. If the rewind failed or its WAL is gone, use rejoin=copy. "

@@ -13,6 +13,8 @@ from pathlib import Path
 AS_POSTGRES = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "--reset-env")
 # Without a port, Debian's wrapper takes that of a cluster in /etc/postgresql, such as a kept server's old one.
 MEMBER_PORT = "--port=5432"
+# The exit status while a job is still running: EX_TEMPFAIL in sysexits.h.
+RUNNING = 75
 
 
 class Failure(Exception):

@@ -32,7 +32,7 @@ import time
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from pg_ha import config, sites, upgrade_plan
+from pg_ha import config, sites, space, upgrade_plan
 from pg_ha.system import MEMBER_PORT, Failure, dispatch, run, write
 from pg_ha.upgrade_plan import Host, Record
 
@@ -133,7 +133,7 @@ def running(version: str, folder: Path) -> bool:
 
 def stop_server(version: str, folder: Path) -> None:
     if running(version, folder):
-        postgres(version, "pg_ctl", "stop", "-D", folder, "-m", "fast", "-t", "300")
+        postgres(version, "pg_ctl", "stop", "-D", folder, "-m", "fast", "-t", "86400")
 
 
 def stop() -> None:
@@ -236,11 +236,7 @@ def check(version: str) -> None:
     if any((data(current()) / "pg_tblspc").iterdir()) or (data(current()) / "pg_wal").is_symlink():
         raise Failure("This playbook doesn't support tablespaces or a separate WAL directory.")
     run("install", "-d", "-o", "postgres", "-g", "postgres", HOME / version)
-    # Add 10% for growth and new WAL.
-    needed = int(query("SELECT sum(pg_database_size(oid)) FROM pg_database")) * 11 // 10
-    free = shutil.disk_usage(HOME / version).free
-    if free < needed:
-        raise Failure(f"The upgraded copy needs {needed >> 20} MB, but {HOME / version} only has {free >> 20} MB free.")
+    space.require_for_copy(HOME / version, int(query("SELECT sum(pg_database_size(oid)) FROM pg_database")))
     if leads():
         with locked():
             shutil.rmtree(pg_upgrade(version, "--check", f"--old-port={config.section('postgresql').number('port')}"))
@@ -306,15 +302,6 @@ def convert(version: str) -> None:
         run("sync", "-f", data(version))
 
 
-def megabytes(folder: Path) -> int:
-    total = 0
-    for parent, _, names in os.walk(folder):
-        for name in names:
-            with contextlib.suppress(FileNotFoundError):
-                total += Path(parent, name).stat().st_size
-    return total >> 20
-
-
 def cloning() -> str:
     try:
         return query(CLONES)
@@ -337,8 +324,8 @@ def progress(seconds: str) -> None:
             break
         time.sleep(0.2 if converting else 1)
     if found:
-        done, total = megabytes(HOME / found[1] / "upgrading/base"), megabytes(data(current()) / "base")
-        print(f"pg_upgrade has copied {done} of {total} MB. The cluster is down.")
+        done, total = space.size_of(HOME / found[1] / "upgrading/base"), space.size_of(data(current()) / "base")
+        print(f"pg_upgrade has copied {done >> 20} of {total >> 20} MB. The cluster is down.")
     else:
         print(f"{clones} The cluster is up.")
 

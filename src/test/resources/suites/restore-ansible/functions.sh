@@ -13,6 +13,8 @@ repair_archive() {
 	says 'took a diff backup' on backup1 'pg-ha-backup due'
 	for host in pg1 pg2 pg3 backup1; do on $host 'pg-ha-backup acknowledge'; done
 }
+back_up() { on backup1 'pg-ha-backup diff'; }
+restore_latest() { play restore.yml -e to=latest -e really=yes; }
 is_quiet() { on "$(find_leader)" 'pg-ha-backup check' && [ -z "$(on backup1 'pg-ha-backup due')" ]; }
 
 # advised PATTERN: prints that command from the last status.

@@ -11,7 +11,7 @@ archive_all "$a"
 for typo in yesterday 2020-01-31T14:05:00 2020-13-31T14:05:00Z; do refused 'with its zone' follow "$b" 'restore.sh practice' $typo; done
 refused 'in the future' follow "$b" 'restore.sh cluster'
 refused 'nothing was changed' follow "$b" 'restore.sh practice' 2020-01-31T14:05:00Z
-refused 'ends or has a gap before that time' follow "$b" 'restore.sh practice' "$(now)"
+refused 'wait a minute, and repeat' follow "$b" 'restore.sh practice' "$(now)"
 refused 'Patroni is running on this host' follow "$a" 'restore.sh cluster' "$early"
 refused 'Patroni is running on this host' follow "$a" 'restore.sh rejoin'
 says 'full backup' follow "$b" 'pgbackrest .* info'

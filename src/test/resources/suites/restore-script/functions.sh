@@ -27,3 +27,4 @@ restore_cluster() {
 	within 300 whole
 }
 everywhere() { for host in pg1 pg2 pg3; do within 30 says "^$1\$" superuser $host "$2"; done; }
+restore_latest() { restore_cluster latest; }

@@ -248,7 +248,7 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 			costs.add(Message.of("trade.commits-stall"));
 		}
 		if (after.synchronous().strict() && !plan().synchronous().strict() && after.shape().addOns().backedUp()) {
-			costs.add(Message.of("trade.restore"));
+			costs.add(Message.of(after.shape().platform().installed() ? "trade.restore" : "trade.restore-clone"));
 		}
 		if (trial.assessment().survival().spansSites() && !this.current.assessment().survival().spansSites()) {
 			costs.add(Message.of("limit.distance.databases"));

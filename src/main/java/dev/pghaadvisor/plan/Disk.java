@@ -18,6 +18,15 @@ public record Disk(Role role, String folder, int sizeGb, boolean separate) {
 
 	public static final int SMALL_GB = 20;
 
+	/** The assumed share of the blocks that changes between two full backups. */
+	public static final int CHANGED_PERCENT = 10;
+
+	/**
+	 * The share of a disk that can be filled. ext4 takes 7% for its tables and its
+	 * reserve, and DiskAlmostFull fires with 15% left.
+	 */
+	private static final double USABLE = 0.77;
+
 	private static final int STEP_GB = 50;
 
 	private static final int COMPRESSION = 3;
@@ -50,19 +59,26 @@ public record Disk(Role role, String folder, int sizeGb, boolean separate) {
 
 	/** A restore or a major upgrade keeps the old data beside the new. */
 	public static int dataGb(ClusterPlan plan) {
-		return Math.max(SMALL_GB, 2 * plan.databaseGb());
+		return Math.max(SMALL_GB, (int) Math.ceil(2 * plan.databaseGb() / USABLE / 10) * 10);
 	}
 
 	/**
-	 * Each week adds a full backup, half as much in daily ones, and WAL at a tenth of the
-	 * peak rate.
+	 * The repository's peak, with WAL at a tenth of the peak rate. pgBackRest keeps the
+	 * last weekly full backup from before the retention, and expires once a day.
 	 */
 	public static int backupGb(ClusterPlan plan) {
-		int sites = OtherSite.of(plan).isPresent() ? 2 : 1;
-		int weeks = plan.inventory().get(InventoryFields.BACKUP_RETENTION_DAYS) / 7 + 2;
-		double wal = plan.advice().answers().get(WriteLoad.CHOICE).peak() / 10.0 * Duration.ofDays(7).toSeconds()
+		int days = plan.inventory().get(InventoryFields.BACKUP_RETENTION_DAYS) + 7 + 1;
+		// One is being written, and a restore or an upgrade takes another.
+		int full = days / 7 + 2;
+		// Without block backups, a few scattered updates make pgBackRest copy every file.
+		double share = plan.shape().platform().hasBlockBackups() ? CHANGED_PERCENT / 100.0 : 1;
+		double copies = full + (days - days / 7) * share;
+		double wal = plan.advice().answers().get(WriteLoad.CHOICE).peak() / 10.0 * Duration.ofDays(days).toSeconds()
 				/ 1024;
-		return sites * STEP_GB * (int) Math.ceil(weeks * (1.5 * plan.databaseGb() + wal) / COMPRESSION / STEP_GB);
+		double stored = (copies * plan.databaseGb() + wal) / COMPRESSION;
+		double ordered = plan.shape().addOns().s3() ? stored : stored / USABLE;
+		int sites = OtherSite.of(plan).isPresent() ? 2 : 1;
+		return sites * STEP_GB * (int) Math.ceil(ordered / STEP_GB);
 	}
 
 }

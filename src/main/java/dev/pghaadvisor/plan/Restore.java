@@ -1,8 +1,10 @@
 package dev.pghaadvisor.plan;
 
 import java.util.Locale;
+import java.util.Optional;
 
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * Estimates the time needed to restore a cluster from its backups. The estimate assumes
@@ -11,8 +13,9 @@ import dev.pghaadvisor.plan.inventory.InventoryFields;
  * @param gigabytes size of the database
  * @param link bandwidth to the repository, in Mbit/s
  * @param copies how many hosts fetch the backup before the first commit
+ * @param cloneSeconds how long commits then wait for a clone of the restored leader
  */
-public record Restore(int gigabytes, int link, int copies) {
+public record Restore(int gigabytes, int link, int copies, double cloneSeconds) {
 
 	/** Seconds after which PostgreSQL archives a WAL file that isn't full. */
 	public static final int ARCHIVE_TIMEOUT = 60;
@@ -24,24 +27,60 @@ public record Restore(int gigabytes, int link, int copies) {
 	private static final int OVERHEAD = 60;
 
 	public Restore {
-		if (gigabytes < 1 || link < 1 || copies < 1) {
+		if (gigabytes < 1 || link < 1 || copies < 1 || cloneSeconds < 0) {
 			throw new IllegalArgumentException("Can't restore " + gigabytes + " GB at " + link + " Mbit/s");
 		}
 	}
 
+	public Restore(int gigabytes, int link, int copies) {
+		this(gigabytes, link, copies, 0);
+	}
+
+	/**
+	 * Strict mode can't commit without a replica. restore.yml fetches its copy beside the
+	 * leader's, while restore.sh lets it clone the leader afterwards.
+	 */
 	public static Restore of(ClusterPlan plan) {
-		return new Restore(plan.databaseGb(), plan.inventory().get(InventoryFields.BACKUP_LINK_MBIT),
-				plan.synchronous().strict() ? 2 : 1);
+		int link = plan.inventory().get(InventoryFields.BACKUP_LINK_MBIT);
+		if (!plan.synchronous().strict()) {
+			return new Restore(plan.databaseGb(), link, 1);
+		}
+		if (plan.shape().platform().installed()) {
+			return new Restore(plan.databaseGb(), link, 2);
+		}
+		return new Restore(plan.databaseGb(), link, 1, Rebuild.of(plan).seconds());
+	}
+
+	/**
+	 * How the Ansible zip rebuilds a replica from its backups. Empty if a replica clones
+	 * the leader instead, which {@link Rebuild} estimates.
+	 */
+	public static Optional<Restore> ofReplica(ClusterPlan plan) {
+		if (!plan.shape().addOns().backedUp() || !plan.shape().platform().installed() || plan.shape().single()) {
+			return Optional.empty();
+		}
+		return Optional.of(new Restore(plan.databaseGb(), plan.inventory().get(InventoryFields.BACKUP_LINK_MBIT), 1));
+	}
+
+	public boolean waitsForClone() {
+		return this.cloneSeconds > 0;
 	}
 
 	public double minutes() {
-		return (OVERHEAD + this.gigabytes * 8000.0 * this.copies / this.link) / 60;
+		return (OVERHEAD + this.gigabytes * 8000.0 * this.copies / this.link + this.cloneSeconds) / 60;
 	}
 
 	/** Time until commits flow again, excluding WAL replay. */
 	public String time() {
 		double minutes = minutes();
 		return (minutes < 90) ? Math.round(minutes) + " min" : String.format(Locale.ROOT, "%.1f h", minutes / 60);
+	}
+
+	/** Describes the result of {@link #ofReplica}. */
+	public String asRebuild() {
+		String[] numberAndUnit = time().split(" ");
+		return Messages.text("rebuild.from-backups-" + numberAndUnit[1], String.valueOf(this.gigabytes),
+				numberAndUnit[0], String.valueOf(this.link));
 	}
 
 	/**

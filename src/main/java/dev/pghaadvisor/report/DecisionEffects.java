@@ -123,7 +123,7 @@ final class DecisionEffects {
 	private void priceOfStrictMode() {
 		say("rpo", "replication.stall");
 		if (this.plan.shape().addOns().backedUp()) {
-			say("rpo", "replication.restore");
+			say("rpo", this.plan.shape().platform().installed() ? "replication.restore" : "replication.restore-clone");
 		}
 		if (this.plan.shape().platform().installed()) {
 			say("rpo", "replication.service");

@@ -254,13 +254,15 @@ final class KeyResults {
 		return List.of(
 				new ReportView.Tile("total-loss", Messages.text("tile.total-loss"),
 						"≈ " + Restore.ARCHIVE_TIMEOUT + " s", "more if archiving is behind", null),
-				new ReportView.Tile("restore", "Time to restore", "≈ " + restore.time(),
-						(restore.copies() > 1)
-								? Messages.text("tile.two-copies", String.valueOf(restore.gigabytes()),
-										String.valueOf(restore.link()))
-								: "estimated for %d GB at %d Mbit/s, plus WAL replay".formatted(restore.gigabytes(),
-										restore.link()),
-						null));
+				new ReportView.Tile("restore", "Time to restore", "≈ " + restore.time(), restoreBasis(restore), null));
+	}
+
+	private static String restoreBasis(Restore restore) {
+		if (restore.copies() == 1 && !restore.waitsForClone()) {
+			return "estimated for %d GB at %d Mbit/s, plus WAL replay".formatted(restore.gigabytes(), restore.link());
+		}
+		return Messages.text(restore.waitsForClone() ? "tile.then-clone" : "tile.two-copies",
+				String.valueOf(restore.gigabytes()), String.valueOf(restore.link()));
 	}
 
 	private static ReportView.Tile work(Recommendation recommendation, ClusterPlan plan) {

@@ -125,7 +125,10 @@ public record Order(long count, Message kind, Message size) {
 	}
 
 	private static Message backups(ClusterPlan plan, int diskGb) {
-		return Message.of("order.backup-days", diskGb, plan.inventory().get(InventoryFields.BACKUP_RETENTION_DAYS));
+		Message size = Message.of("order.backup-days", diskGb,
+				plan.inventory().get(InventoryFields.BACKUP_RETENTION_DAYS));
+		return plan.shape().platform().hasBlockBackups() ? Message.of("order.backup-blocks", size, Disk.CHANGED_PERCENT)
+				: Message.of("order.backup-files", size);
 	}
 
 	@Override

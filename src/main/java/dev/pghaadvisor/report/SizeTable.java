@@ -9,6 +9,7 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Rebuild;
+import dev.pghaadvisor.plan.Restore;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
@@ -42,15 +43,20 @@ final class SizeTable {
 		if (plan == null || plan.shape().single()) {
 			return "";
 		}
+		String meanwhile = (plan.shape().nodes().databases() == 2)
+				? "During the rebuild, there's only one copy of the data."
+				: "During the rebuild, you have one fewer replica.";
+		Restore restore = Restore.ofReplica(plan).orElse(null);
+		if (restore != null) {
+			return restore.asRebuild() + " " + meanwhile;
+		}
 		Rebuild rebuild = Rebuild.of(plan);
 		return ("If a database host fails permanently, its replacement must copy %d GB. Copying takes about "
 				+ "%s at %s (%s), or longer with slow disks. %s%s")
 			.formatted(rebuild.gigabytes(), rebuild.time(), rebuild.speed(),
 					rebuild.isAtMaxRate() ? "the maximum rate for pg_basebackup"
 							: "half of the " + rebuild.network() + " between the hosts",
-					rebuild.isOfAtLeastThat() ? "Each additional TB adds the same amount of time. " : "",
-					(plan.shape().nodes().databases() == 2) ? "During the rebuild, there's only one copy of the data."
-							: "During the rebuild, you have one fewer replica.");
+					rebuild.isOfAtLeastThat() ? "Each additional TB adds the same amount of time. " : "", meanwhile);
 	}
 
 	/** The reason for choosing this size, or null if it isn't the chosen size. */

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -96,6 +97,27 @@ class ArchiveLookupIT {
 			.allMatch(this::fetches);
 		assertThat(List.of("000000090000000100000020", "0000000A0000000100000050")).noneMatch(this::fetches);
 		assertThat(this.folder.resolve("file")).doesNotExist();
+	}
+
+	@Test
+	void aReplicaWithoutTheHistoryFileAsksPatroniForTheFork() throws IOException {
+		Files.writeString(this.folder.resolve("postmaster.pid"), "7\nstarting\n");
+		program("curl", "#!/bin/sh\necho '[[1, 83886240, \"no target\"], [10, 5637146392, \"no target\"]]'");
+		assertThat(List.of("000000010000000000000005", "0000000A000000010000004F", "0000000A0000000100000050",
+				"0000000B0000000100000050"))
+			.map(this::fetches)
+			.containsExactly(false, true, false, true);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0, found, 0, 1", "1, missing, 1, 1", "103, CryptoError, 255, 2", "103, unable to connect, 255, 4" })
+	void onlyAMissingFileEndsARestore(int status, String said, int expected, int tries) throws IOException {
+		program("pgbackrest", "#!/bin/sh\necho ERROR: %s | tee -a tries\nexit %d".formatted(said, status));
+		program("sleep", "#!/bin/sh");
+		program("date", "#!/bin/sh\necho 0");
+		String need = "sed -i s/left=900/left=15/ pg-ha-pgbackrest; pg-ha-pgbackrest need a b; test $? = ";
+		assertThat(new StandIns(this.folder).passes(need + expected)).isTrue();
+		assertThat(Files.readAllLines(this.folder.resolve("tries"))).hasSize(tries);
 	}
 
 	private boolean fetches(String name) {

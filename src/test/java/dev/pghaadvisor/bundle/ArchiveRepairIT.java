@@ -131,10 +131,28 @@ class ArchiveRepairIT {
 		assertThat(this.folder.resolve("gap")).doesNotExist();
 	}
 
+	/** Patroni passes an absolute path, and a crash leaves postmaster.pid unchanged. */
 	@Test
-	void aFormerLeaderKeepsAnUnknownTimelineToItself() {
-		run("rm postmaster.pid");
-		assertThat(List.of(HISTORY, wal(3, 5), wal(2, 4))).map(this::archives).containsExactly(false, false, true);
+	void aCrashedLeaderKeepsAnUnknownTimelineToItself() {
+		run("sed -i '2i case $* in *--archive-async*) touch whole-queue ;; esac' pgbackrest");
+		assertThat(List.of(HISTORY, wal(3, 5), wal(2, 4)))
+			.map((name) -> this.host.passes("wrapper push $PWD/pg_wal/" + name))
+			.containsExactly(false, false, true);
+		assertThat(this.folder.resolve("whole-queue")).doesNotExist();
+	}
+
+	@Test
+	void aCrashedLeaderMarksNoFileOfItsSuccessor() throws IOException {
+		run("touch inherited.00000003 && echo rmgr other >%1$s && pgbackrest archive-push %1$s".formatted(wal(3, 5)));
+		run("! wrapper push $PWD/pg_wal/" + wal(3, 5));
+		assertThat(sent()).containsExactly(wal(3, 5));
+	}
+
+	@Test
+	void aDroppedFileIsRecorded() throws IOException {
+		this.host.add("pgbackrest", "#!/bin/sh\necho WARN: dropped WAL file");
+		assertThat(archives(wal(3, 5))).isTrue();
+		assertThat(this.folder.resolve("gap")).exists();
 	}
 
 	private static String wal(int timeline, int number) {

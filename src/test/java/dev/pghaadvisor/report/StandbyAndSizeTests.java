@@ -76,7 +76,7 @@ class StandbyAndSizeTests {
 	void theOrderAndTheTimesFollowTheStatedSize() {
 		Recommendation advice = consult("workload=small", Map.of("databaseSizeGb", "5 TB"));
 		ReportView view = WRITER.view(advice);
-		assertThat(view.decision().order().get(0).toString()).contains("64 GB of RAM", "10240 GB for data");
+		assertThat(view.decision().order().get(0).toString()).contains("64 GB of RAM", "13300 GB for data");
 		assertThat(view.decision().sizing().get(1).english()).contains("your 5120 GB");
 		assertThat(Rebuild.of(advice.plan()).gigabytes()).isEqualTo(Restore.of(advice.plan()).gigabytes())
 			.isEqualTo(5120);
@@ -93,11 +93,11 @@ class StandbyAndSizeTests {
 	void theOrderSaysWhatItAssumedAndAddsUp() {
 		ReportView view = view("workload=small");
 		assertThat(view.decision().order()).map(Order::toString)
-			.containsExactly("3 × Database host: 2 cores, 4 GB of RAM, 100 GB for data, 25 GB for WAL",
-					"1 × Backup host: 2 cores, 4 GB of RAM, 200 GB for 14 days of backups");
+			.containsExactly("3 × Database host: 2 cores, 4 GB of RAM, 130 GB for data, 25 GB for WAL",
+					"1 × Backup host: 2 cores, 4 GB of RAM, 250 GB for 14 days of backups, if 10% of the data changes in a week");
 		assertThat(view.decision().sizing()).map(Message::english)
 			.first()
-			.isEqualTo("In total: 4 machines, 8 cores, 16 GB of RAM and 575 GB of disk.");
+			.isEqualTo("In total: 4 machines, 8 cores, 16 GB of RAM and 715 GB of disk.");
 		assertThat(view.decision().sizing().get(1).english()).startsWith("We assumed 50 GB of data and 1 MB/s");
 		assertThat(view.sizes()).map(ReportView.Size::total).doesNotContainNull();
 	}

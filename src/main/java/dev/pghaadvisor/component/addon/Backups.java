@@ -41,6 +41,18 @@ public final class Backups implements Component {
 
 	public static final String MAY_FETCH = "/usr/local/sbin/pg-ha-may-fetch";
 
+	/** How long restores, rewinds and backups wait for a host. A server's reboot fits. */
+	public static final int PATIENCE_MINUTES = 15;
+
+	/**
+	 * pgBackRest's words for a host or a storage that is away, as a pattern for grep -E
+	 * and Python.
+	 */
+	public static final String PASSING_FAULTS = String.join("|", "unable to (connect|get address|find primary)",
+			"timeout (after|connecting)", "no answer within", "TLS syscall error", "unexpected(ly| eof while| EOF)",
+			"Connection reset", "Broken pipe", "No route to host", "client state is",
+			"request failed with (5..|408|429)");
+
 	private static final String SERVER = "pgbackrest.service";
 
 	@Override

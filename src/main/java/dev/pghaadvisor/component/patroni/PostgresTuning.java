@@ -56,12 +56,15 @@ final class PostgresTuning {
 
 	private final boolean installed;
 
+	private final boolean rewindsWithoutArchive;
+
 	/** PostgreSQL's default. */
 	private final int maintenanceIoConcurrency;
 
 	private PostgresTuning(Advice advice, Shape shape, Inventory inventory) {
 		this.advice = advice;
 		this.installed = shape.platform().installed();
+		this.rewindsWithoutArchive = !shape.addOns().backedUp() && !shape.single();
 		this.slotsOutliveMembers = shape.platform().slotsOutliveMembers();
 		this.maintenanceIoConcurrency = (shape.platform().postgresql() >= 18) ? 16 : 10;
 		this.sizes = Sizes.of(advice, shape, inventory);
@@ -113,6 +116,15 @@ final class PostgresTuning {
 						+ "works if you turn one off.");
 		dcs("max_wal_senders", senders, "One WAL sender per replica, plus spares for backups and a new replica.");
 		dcs("max_replication_slots", senders, "One slot per member, plus spares for backups and a new replica.");
+		retainedWal();
+	}
+
+	private void retainedWal() {
+		if (this.rewindsWithoutArchive
+				&& this.sizes.walKeepForRewind() > this.sizes.walKeep(this.slotsOutliveMembers)) {
+			dcs("wal_keep_size", megabytes(this.sizes.walKeepForRewind()), Messages.text("setting.wal-for-rewind"));
+			return;
+		}
 		dcs("wal_keep_size", megabytes(this.sizes.walKeep(this.slotsOutliveMembers)),
 				this.slotsOutliveMembers
 						? "A replica that lost its slot can still catch up if it is no more than this far behind."

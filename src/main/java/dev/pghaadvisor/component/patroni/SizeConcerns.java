@@ -9,7 +9,9 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.component.addon.Pools;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Rebuild;
+import dev.pghaadvisor.plan.Restore;
 import dev.pghaadvisor.plan.inventory.OwnSetting;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
@@ -41,7 +43,20 @@ public final class SizeConcerns {
 
 	/** Warns if rebuilding a replica would take hours. */
 	private static Optional<Finding> rebuilding(ClusterPlan plan) {
-		Rebuild rebuild = Rebuild.of(plan);
+		Optional<Restore> restore = Restore.ofReplica(plan);
+		return restore.isPresent() ? restoring(restore.get()) : cloning(Rebuild.of(plan));
+	}
+
+	private static Optional<Finding> restoring(Restore restore) {
+		if (restore.minutes() < LONG * 60) {
+			return Optional.empty();
+		}
+		Effect warn = new Effect.Warn(restore.asRebuild(), Messages.text("rebuild.faster-repository"));
+		return Optional.of(new Finding("rebuild-takes-hours", warn, Map.of(), Messages.text("rebuild.unthrottled"),
+				List.of(STANDBY)));
+	}
+
+	private static Optional<Finding> cloning(Rebuild rebuild) {
 		if (rebuild.hours() < LONG) {
 			return Optional.empty();
 		}
@@ -65,7 +80,9 @@ public final class SizeConcerns {
 	 */
 	private static Optional<Finding> copying(ClusterPlan plan) {
 		Copying copying = Copying.of(plan);
-		if (!copying.losesSlot()) {
+		// A replica can fetch the missing WAL from the archive, but a standby site can't.
+		boolean hasArchive = plan.shape().addOns().backedUp() && OtherSite.of(plan).isEmpty();
+		if (hasArchive || !copying.losesSlot()) {
 			return Optional.empty();
 		}
 		// A slot can use up to half of the disk.

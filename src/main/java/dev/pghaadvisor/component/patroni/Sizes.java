@@ -170,4 +170,14 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 		return slotsOutliveMembers ? Math.min(1024, this.walDisk / 16) : Math.min(MAX_WAL_KEEP_SIZE, this.walDisk / 4);
 	}
 
+	/**
+	 * Returns the wal_keep_size for a rewind without an archive. The last checkpoint
+	 * before a failover can be max_wal_size back, and the new leader writes on until the
+	 * old one returns. It stays within the share of the WAL space that
+	 * {@link PostgresInvariants} allows.
+	 */
+	long walKeepForRewind() {
+		return Math.min(2 * maxWal(), this.walDisk * 4 / 5 - maxWal());
+	}
+
 }

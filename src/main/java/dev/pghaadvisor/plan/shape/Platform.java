@@ -210,6 +210,11 @@ public record Platform(Distribution distribution, int postgresql, Source source,
 		return has("patroni", "4.0");
 	}
 
+	/** Block incremental backups left their beta stage in pgBackRest 2.46. */
+	public boolean hasBlockBackups() {
+		return has("pgbackrest", "2.46");
+	}
+
 	public EtcdApi etcdApi() {
 		return this.distribution.etcdApi();
 	}

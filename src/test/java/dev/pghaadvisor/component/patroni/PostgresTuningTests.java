@@ -127,7 +127,7 @@ class PostgresTuningTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "1, 256MB, 512MB, 64MB", "8, 2GB, 4GB, 512MB", "50, 4GB, 25GB, 1GB", "65536, 4GB, 32768GB, 1GB" })
+	@CsvSource({ "1, 256MB, 512MB, 512MB", "8, 2GB, 4GB, 4GB", "50, 4GB, 25GB, 8GB", "65536, 4GB, 32768GB, 8GB" })
 	void limitsWalByDiskSize(int disk, String most, String slots, String keep) {
 		PostgresSettings settings = full(Map.of("walDiskGb", disk));
 		assertThat(settings.value("max_wal_size")).isEqualTo(most);

@@ -28,7 +28,7 @@ class DatabaseSizeTests {
 		assertThat(this.mvc.get().uri("/advice").param("derive", "all").param("databaseSizeGb", " 1,5 TB"))
 			.hasRedirectedUrl("/advice?derive=all&databaseSizeGb=1536");
 		assertThat(this.mvc.get().uri("/advice?derive=all&databaseSizeGb=1536")).bodyText()
-			.contains("3072\u00a0GB for data", "name=\"databaseSizeGb\" value=\"1536\"")
+			.contains("3990\u00a0GB for data", "name=\"databaseSizeGb\" value=\"1536\"")
 			.containsPattern("name=\"instead\" value=\"[^\"]*&amp;databaseSizeGb=1536");
 		String report = Forms.create(this.mvc, "derive", "all", "databaseSizeGb", "1536")
 			.getResponse()
@@ -72,7 +72,7 @@ class DatabaseSizeTests {
 		assertThat(this.mvc.get().uri("/advisor?criticality=lab&derive=all")).bodyText()
 			.contains("Suggested: Under 50");
 		assertThat(this.mvc.get().uri("/advice?criticality=lab&derive=all")).bodyText()
-			.contains("100\u00a0GB for data", "follow its README")
+			.contains("130\u00a0GB for data", "follow its README")
 			.doesNotContain("ansible-playbook");
 	}
 

@@ -201,8 +201,8 @@ disk_of() { stat -Lc %d "$1" 2>/dev/null || stat -Lc %d /var/lib; }
 shares_disk() { [ "$(disk_of "$1")" = "$(disk_of "$2")" ]; }
 if ! [ -d "$claim" ] && findmnt --fstab --mountpoint /var/lib/pgbackrest >/dev/null 2>&1 && ! mountpoint -q /var/lib/pgbackrest; then
 	complain "the disk for /var/lib/pgbackrest is in /etc/fstab but isn't mounted, so it would hide the data after a reboot: run mount /var/lib/pgbackrest"
-elif ! [ -d "$claim" ] && shares_disk /var/lib/pgbackrest /var/lib && [ "$(df -Pm /var/lib | awk 'END { print $2 }')" -lt 1620000 ]; then
-	note "no disk is mounted at /var/lib/pgbackrest, and the system disk has less than the estimated 1800 GB. If you have a disk for it, move that folder's files there while its services are stopped"
+elif ! [ -d "$claim" ] && shares_disk /var/lib/pgbackrest /var/lib && [ "$(df -Pm /var/lib | awk 'END { print $2 }')" -lt 2070000 ]; then
+	note "no disk is mounted at /var/lib/pgbackrest, and the system disk has less than the estimated 2300 GB. If you have a disk for it, move that folder's files there while its services are stopped"
 fi
 
 # start_dates FOLDER: prints when each certificate in a host's folder becomes valid.

@@ -168,9 +168,11 @@ if [ ! -d "$claim" ]; then
 		/etc/pg-ha/host.toml \
 		/usr/local/lib/pg-ha/pg_ha/__init__.py \
 		/usr/local/lib/pg-ha/pg_ha/cluster.py \
-		/usr/local/lib/pg-ha/pg_ha/commits.py \
-		/usr/local/lib/pg-ha/pg_ha/system.py \
+		/usr/local/lib/pg-ha/pg_ha/activity.py \
 		/usr/local/lib/pg-ha/pg_ha/config.py \
+		/usr/local/lib/pg-ha/pg_ha/system.py \
+		/usr/local/lib/pg-ha/pg_ha/space.py \
+		/usr/local/lib/pg-ha/pg_ha/commits.py \
 		/usr/local/lib/pg-ha/pg_ha/patroni.py \
 		/usr/local/lib/pg-ha/pg_ha/sites.py \
 		/usr/local/lib/pg-ha/pg_ha/strict.py \
@@ -187,6 +189,7 @@ if [ ! -d "$claim" ]; then
 		/usr/local/lib/pg-ha/pg_ha/jobs.py \
 		/usr/local/lib/pg-ha/pg_ha/head_start.py \
 		/usr/local/lib/pg-ha/pg_ha/member.py \
+		/usr/local/lib/pg-ha/pg_ha/last_wal.py \
 		/usr/local/lib/pg-ha/pg_ha/phases.py \
 		/usr/local/lib/pg-ha/pg_ha/tables.py \
 		/usr/local/lib/pg-ha/pg_ha/upgrade.py \
@@ -286,8 +289,8 @@ disk_of() { stat -Lc %d "$1" 2>/dev/null || stat -Lc %d /var/lib; }
 shares_disk() { [ "$(disk_of "$1")" = "$(disk_of "$2")" ]; }
 if ! [ -d "$claim" ] && findmnt --fstab --mountpoint /var/lib/postgresql >/dev/null 2>&1 && ! mountpoint -q /var/lib/postgresql; then
 	complain "the disk for /var/lib/postgresql is in /etc/fstab but isn't mounted, so it would hide the data after a reboot: run mount /var/lib/postgresql"
-elif ! [ -d "$claim" ] && shares_disk /var/lib/postgresql /var/lib && [ "$(df -Pm /var/lib | awk 'END { print $2 }')" -lt 945000 ]; then
-	note "no disk is mounted at /var/lib/postgresql, and the system disk has less than the estimated 1050 GB. If you have a disk for it, move that folder's files there while its services are stopped"
+elif ! [ -d "$claim" ] && shares_disk /var/lib/postgresql /var/lib && [ "$(df -Pm /var/lib | awk 'END { print $2 }')" -lt 1215000 ]; then
+	note "no disk is mounted at /var/lib/postgresql, and the system disk has less than the estimated 1350 GB. If you have a disk for it, move that folder's files there while its services are stopped"
 fi
 
 # start_dates FOLDER: prints when each certificate in a host's folder becomes valid.

@@ -71,8 +71,9 @@ bootstrap:
         max_wal_senders: 10
         # One slot per member, plus spares for backups and a new replica.
         max_replication_slots: 10
-        # A replica that lost its slot can still catch up if it is no more than this far behind.
-        wal_keep_size: "1GB"
+        # To rewind a former leader, both leaders need their WAL since the last checkpoint before the failover. There
+        # is no archive to fetch it from, so keep up to twice max_wal_size.
+        wal_keep_size: "8GB"
         # Archiving is enabled from the start, because turning it on later requires a restart.
         archive_mode: "on"
         # Discards WAL, because there is no backup repository. If you have set your own command, site.yml keeps it.

@@ -1,0 +1,203 @@
+# The tests of RestoresIT: bash restores.sh script|ansible FUNCTION
+# Each begins with a stopped leader, whose rows 1 to 3 are in three archived segments.
+. /root/restore_host.sh
+zip=$1
+
+if [ "$zip" = script ]; then
+	practise() { sh /root/bundle/restore.sh practice "$1"; }
+	restore() { sh /root/bundle/restore.sh cluster "$1"; }
+else
+	practise() { pg-ha-restore rehearse "$1"; }
+	restore() { pg-ha-restore step archive-rest 1 && pg-ha-restore recover "$1" && pg-ha-restore swap; }
+fi
+copy_has() { is "$1" "$(port=5499 marks)"; }
+member_has() { start -o '-c archive_command=' && is "$1" "$(marks)"; }
+leaves_no_copy() { is patroni "$(ls "$home")"; }
+keeps_previous_data() { cmp /root/saved/patroni/global/pg_control "$home"/before-restore-*/global/pg_control; }
+promote() { touch "$data/standby.signal" && start "$@" && sql 'SELECT pg_promote()'; }
+
+# pause_at PATTERN: the first call of pgBackRest with such arguments creates /tmp/reached, and waits until that is empty.
+pause_at() {
+	stand_in pgbackrest "case \$* in *'$1'*) [ -e /tmp/reached ] || echo >/tmp/reached; while [ -s /tmp/reached ]; do sleep 0.1; done ;; esac
+		exec /usr/bin/pgbackrest \"\$@\""
+}
+go_on() { as_postgres truncate -s 0 /tmp/reached; }
+
+both_practise_to_the_end_and_change_nothing() {
+	practise latest
+	copy_has '1 2 3'
+	is '120|200|off' "$(port=5499 sql "SELECT current_setting('max_connections'), current_setting('max_locks_per_transaction'), current_setting('archive_mode')")"
+	diff -r /root/saved/pgbackrest /var/lib/pgbackrest
+	diff -r /root/saved/patroni "$data"
+	is '' "$(ls /var/log/pgbackrest)"
+}
+
+both_restore_to_a_time_before_a_clash() {
+	# Like Rust's date, this one can't be trusted with a width for %N.
+	stand_in date 'case $* in *%[0-9]N*) exit 1 ;; esac; exec /bin/date "$@"'
+	as_postgres touch "$(dirname "$(stored 3)")/$(cat /root/segment3).clash"
+	restore "$(cat /root/after1)"
+	keeps_previous_data
+	member_has 1
+}
+
+both_refuse_a_missing_segment() {
+	rm "$(stored 2)"
+	refused 'has a gap' restore latest
+	leaves_no_copy
+	practise reachable
+	copy_has 1
+}
+
+both_refuse_an_unreadable_segment() {
+	truncate -s 100 "$(stored 2)"
+	refused 'ecovery failed' practise reachable
+	leaves_no_copy
+}
+
+both_fail_at_once_with_a_wrong_passphrase() {
+	export PGBACKREST_REPO1_CIPHER_PASS=wrong
+	refused "can't be decrypted" practise latest
+	cd "$data"
+	says '^255$' as_postgres sh -c "$wrapper need $(cat /root/segment1) /tmp/fetched 2>/tmp/said; echo \$?"
+	not grep 'tries again' /tmp/said
+}
+
+both_advise_to_wait_for_a_recent_time() {
+	sleep 2
+	refused 'wait a minute' practise "$(date -Iseconds)"
+}
+
+both_outlast_an_outage_while_fetching_and_replaying() {
+	pause_at "archive-get $(cat /root/segment2)"
+	practise latest >/root/said 2>&1 &
+	local restoring=$!
+	until compgen -G "$home/[cr]*/base/*/*" >/dev/null; do kill -0 $restoring; done
+	repository_down
+	soon grep -q 'tries again' /root/said || not cat /root/said
+	repository_up
+	soon test -e /tmp/reached
+	repository_down
+	go_on
+	soon grep -rqs 'tries again' $state
+	repository_up
+	wait $restoring || not cat /root/said
+	copy_has '1 2 3'
+}
+
+crash_after_row_4() { start && sql 'INSERT INTO marks VALUES (4)' && stop immediate; }
+
+both_archive_the_rest_after_a_crash() {
+	crash_after_row_4
+	restore latest
+	member_has '1 2 3 4'
+}
+
+both_name_the_commits_that_only_a_replica_has() {
+	crash_after_row_4
+	touch "$data/standby.signal"
+	if [ "$zip" = script ]; then
+		refused "lacks this host's last commits, up to 20" restore latest
+	else
+		says '^20.* UTC$' pg-ha-restore step unarchived
+	fi
+	rm -r "$data"
+	says 'later commits .* lacks them' restore latest
+	member_has '1 2 3'
+}
+
+both_restore_from_a_repository_that_is_newer_than_the_timeline() {
+	promote
+	commit 4
+	rm -r /var/lib/pgbackrest/*
+	on_backup_host --stanza=main stanza-create
+	back_up
+	commit 5
+	stop fast
+	practise latest
+	not compgen -G "$home/[cr]*/pg_wal/00000002.history"
+	rm -r "$data"
+	restore latest
+	member_has '1 2 3 4 5'
+}
+
+script_copies_only_changed_blocks_after_an_earlier_kind_of_backup() {
+	start
+	sql 'CREATE TABLE wide AS SELECT id, sha512(id::text::bytea) FROM generate_series(1, 100000) AS id'
+	sql 'VACUUM FREEZE wide'
+	PGBACKREST_REPO1_BLOCK=n back_up --type=full
+	commit 4
+	back_up --type=diff
+	practise latest
+	copy_has '1 2 3 4'
+	[ "$(pgbackrest version)" != 'pgBackRest 2.45' ] || return 0
+	back_up --type=full
+	sql 'DELETE FROM wide WHERE id = 1'
+	back_up --type=diff
+	local sizes
+	mapfile -t sizes < <(du -sb /var/lib/pgbackrest/backup/main/20* | cut -f1)
+	[ $((sizes[-1] * 10)) -lt "${sizes[-2]}" ]
+	practise latest
+	is 99999 "$(port=5499 sql 'SELECT count(*) FROM wide')"
+}
+
+script_refuses_to_replace_a_running_cluster() {
+	start
+	refused 'still running' restore latest
+	stop fast
+	stand_in patronictl 'printf "main\tpg2\tLeader\trunning\n"'
+	refused 'holds the leader lock' restore latest
+	refused 'no leader' sh /root/bundle/restore.sh rejoin
+	leaves_no_copy
+}
+
+# Starts restore.sh as a terminal would, so that a signal can reach all of its programs.
+in_terminal() { setsid env --default-signal sh /root/bundle/restore.sh cluster latest & }
+signal_at() {
+	rm -f /tmp/reached
+	pause_at "$2"
+	in_terminal
+	soon test -e /tmp/reached
+	kill -"$1" -- -$!
+	not wait $!
+	go_on
+}
+
+script_can_be_repeated_after_each_interruption() {
+	for step in ' info' ' restore' "archive-get $(cat /root/segment2)"; do
+		signal_at INT "$step"
+		leaves_no_copy
+	done
+	signal_at HUP "archive-get $(cat /root/segment2)"
+	ln "$home/restore.sh.tmp/PG_VERSION" "$home/fetched"
+
+	stand_in patronictl 'case $* in *remove*) exit 1 ;; esac'
+	refused 'Repeat this command' restore latest
+	[ "$home/fetched" -ef "$data/PG_VERSION" ]
+
+	rm /tmp/reached
+	stand_in patronictl 'case $* in *remove*) touch /tmp/reached; sleep 1 ;; esac'
+	in_terminal
+	soon test -e /tmp/reached
+	kill -INT -- -$!
+	wait $!
+	keeps_previous_data
+	member_has '1 2 3'
+}
+
+ansible_rewinds_with_wal_from_the_archive() {
+	cp -a "$data" "$home/next"
+	start
+	commit 4 >/root/segment4
+	stop fast
+	# The shutdown has recycled it.
+	[ ! -e "$data/pg_wal/$(cat /root/segment4)" ]
+	data=$home/next port=5433 promote -o '-p 5433 -c archive_command='
+	port=5433 sql CHECKPOINT
+	echo "restore_command = '$(sed -n 's/.*restore_command: //p' /etc/patroni/config.yml)'" >>"$data/postgresql.conf"
+	as_postgres touch $state/{down,switchover}
+	says 'rewinding from' as_postgres "$bin/pg_rewind" --no-sync --restore-target-wal -D "$data" --source-server port=5433
+}
+
+[ "$2" = install_host ] || reset_host
+"$2"

@@ -1,0 +1,1 @@
+cut_off_busy_leader

@@ -1,0 +1,2 @@
+. "$suites/secrets-script/functions.sh"
+. "$suites/large.sh"

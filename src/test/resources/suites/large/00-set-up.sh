@@ -1,0 +1,2 @@
+deploy
+load_data

@@ -1,0 +1,12 @@
+# Rewinds, switches over and restores the default cluster with over 3 GB under steady updates. It needs 55 GB of disk.
+version: 2
+answers:
+  criticality: business
+inventory:
+  vip: 10.77.5.50/24
+  backupHostName: bk-a
+  backupHostAddress: 10.77.5.29
+  hosts:
+    - { name: db-a, address: 10.77.5.21 }
+    - { name: db-b, address: 10.77.5.22 }
+    - { name: db-c, address: 10.77.5.23 }

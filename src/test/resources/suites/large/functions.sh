@@ -1,0 +1,1 @@
+. "$suites/large.sh"

@@ -1,0 +1,1 @@
+restore_both_kinds

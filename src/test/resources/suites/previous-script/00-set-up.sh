@@ -1,0 +1,6 @@
+unzip -q ~/resources/stored/bundle-previous-script.zip -d ~/earlier
+cd ~/earlier/*/
+prepare
+cp -r secrets ~/new/*/
+script_everywhere
+script_everywhere finish

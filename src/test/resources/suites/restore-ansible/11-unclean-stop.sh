@@ -1,0 +1,1 @@
+restore_after_unclean_stop

@@ -1,0 +1,2 @@
+crash_with_discarded_wal
+crash_with_good_wal

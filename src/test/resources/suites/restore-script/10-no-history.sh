@@ -1,0 +1,1 @@
+follow_without_history

@@ -37,7 +37,7 @@ class StoredTextTests {
 	private Advisor advisor;
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15 })
+	@ValueSource(ints = { 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18 })
 	void aReportAndItsDetailsKeepTheirTextInBothLanguages(int schema) throws IOException {
 		String token = (schema + "t").repeat(22).substring(0, 22);
 		this.database.sql(

@@ -45,6 +45,18 @@
 - rule: drivers-need-no-router
   fires: { drivers: multi-host }
   does-not-fire: { drivers: unknown }
+- rule: drivers-in-a-cloud
+  fires: { drivers: multi-host, criticality: revenue, network: aws }
+  does-not-fire: { drivers: multi-host, criticality: revenue, network: same-l2 }
+- rule: drivers-on-azure
+  fires: { drivers: multi-host, criticality: revenue, network: azure }
+  does-not-fire: { drivers: multi-host, criticality: revenue, network: azure, read-scaling: now }
+- rule: drivers-beside-a-balancer
+  fires: { drivers: multi-host, criticality: revenue, load-balancer: existing }
+  does-not-fire: { drivers: multi-host, criticality: revenue, load-balancer: none }
+- rule: drivers-leave-gaps
+  fires: { drivers: multi-host, criticality: mission-critical }
+  does-not-fire: { drivers: multi-host, criticality: business }
 - rule: a-balancer-needs-no-router
   fires: { network: aws, drivers: single-host }
   does-not-fire: { network: openstack, drivers: single-host }

@@ -34,11 +34,30 @@
   sources: [article, designs]
 # --- the simple design is enough ---
 - id: drivers-need-no-router
-  when: { drivers: [multi-host] }
+  when: { drivers: [multi-host], criticality: [lab, internal, business] }
   then: { suffice: simple }
   lead: Your drivers take a list of hosts, so they find the leader themselves.
   because: Multi-host drivers find the leader and the replicas without a proxy.
   sources: [libpq]
+# With more at stake, a list of hosts only suffices where a load balancer would suffice without it.
+- id: drivers-in-a-cloud
+  when: { network: [aws, gcp, other-cloud], drivers: [multi-host], criticality: [revenue, mission-critical] }
+  then: { suffice: simple }
+  lead: Your drivers find the leader themselves, and your cloud's load balancer can route connections if you ever need that.
+  because: With multi-host drivers and a load balancer at hand, you can do without another proxy.
+  sources: [libpq, judgement]
+- id: drivers-on-azure
+  when: { network: [azure], read-scaling: [none, planned], drivers: [multi-host], criticality: [revenue, mission-critical] }
+  then: { suffice: simple }
+  lead: Your drivers find the leader themselves, and your cloud's load balancer can route connections if you ever need that.
+  because: With multi-host drivers and a load balancer at hand, you can do without another proxy.
+  sources: [libpq, judgement]
+- id: drivers-beside-a-balancer
+  when: { network: [same-l2, routed, openstack], load-balancer: [existing], drivers: [multi-host], criticality: [revenue, mission-critical] }
+  then: { suffice: simple }
+  lead: Your drivers find the leader themselves, and your load balancer can route connections if you ever need that.
+  because: With multi-host drivers and a load balancer at hand, you can do without another proxy.
+  sources: [libpq, judgement]
 - id: a-balancer-needs-no-router
   when: { network: [aws, azure, gcp, other-cloud], drivers: [single-host, unknown] }
   then: { suffice: simple }
@@ -70,6 +89,12 @@
   lead: This database earns your revenue, so a failure shouldn't keep your customers waiting.
   because: Downtime costs orders, so applications should notice a failure quickly.
   sources: [article, judgement]
+- id: drivers-leave-gaps
+  when: { criticality: [revenue, mission-critical], drivers: [multi-host] }
+  then: { favour: { design: full, weight: 1 } }
+  lead: Much depends on this database, and a list of hosts only helps while a driver connects.
+  because: A list of hosts only helps while a driver connects. It doesn't free a query that waits for a dead leader, or skip a lagging replica.
+  sources: [libpq, judgement]
 - id: business-favours-full
   when: { criticality: [business] }
   then: { favour: { design: full, weight: 6 } }

@@ -30,12 +30,16 @@
 ${"\n" + text(gain.english()) + "\n"}
 @endfor
 @template.decision(view = view, offers = offers)
+@template.order(view = view, offers = offers)
 
 ## Consequences
 
 @for(var tile : view.tiles())
 - ${text(tile.about())}: ${text(tile.value())} (${text(tile.note())})${tile.missed() ? " (missed)" : ""}
 @endfor
+@if(view.design() != null)
+- ${text(view.brief().clientAdvice().english())}
+@endif
 @for(var notice : record.notices())
 - ${text((notice.message() + " " + offers.advice(notice)).strip() + offers.text(notice))}
 @endfor
@@ -53,7 +57,7 @@ ${"\n" + text(gain.english()) + "\n"}
 ## When to reconsider
 
 @for(var change : record.reconsider())
-- ${text(String.join(" and ", change.words()))} → ${text(change.outcome())}
+- ${text(String.join(" and ", change.merged()))} → ${text(change.outcome())}
 @endfor
 @endif
 

@@ -1,11 +1,11 @@
 @import dev.pghaadvisor.report.ReportView
 @import static dev.pghaadvisor.report.Markdown.*
 @param ReportView view
-@if(!view.changes().isEmpty())
+@if(!view.brief().changes().isEmpty())
 
 ## What would change it
 
-@for(var change : view.changes())
-- ${text(String.join(" and ", change.words()))} → ${text(change.outcome())}.
+@for(var change : view.brief().changes())
+- ${text(String.join(" and ", change.merged()))} → ${text(change.outcome())}.
 @endfor
 @endif

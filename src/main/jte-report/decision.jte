@@ -15,22 +15,4 @@
 
 **We changed your answer:** ${text(answer.question())} ${text(answer.answer())}
 @endfor
-
-## What to order
-
-@if(view.opening() != null && view.opening().existing() != null)
-${text(view.opening().existing().english()) + "\n"}
-@endif
-@for(var machines : view.decision().order())
-- ${text(machines.toString())}
-@endfor
-@for(var sentence : view.decision().sizing())
-- ${text(sentence.english())}
-@endfor
-@if(offers.of(view.decision().layers()) != null)
-- ${text(offers.text(view.decision().layers()).strip())}
-@endif
-@for(var condition : view.decision().migration())
-- ${text(condition.english())}
-@endfor
 @endif

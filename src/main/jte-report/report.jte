@@ -4,6 +4,8 @@
 !{var brief = view.brief();}
 !{var offers = brief.offers();}
 !{var opening = view.opening();}
+!{var other = view.decision().other();}
+!{var recovery = view.recovery();}
 # High availability for PostgreSQL${view.name().isEmpty() ? "" : ": " + text(view.name())}
 
 ## ${text(view.title().english())}
@@ -18,9 +20,9 @@ ${"\n" + text(gain.english())}
 @endfor
 
 ${"\n" + text((opening + " " + view.advised()).strip())}
-@if(view.decision().other() != null && view.decision().other().asGood() != null)
+@if(brief.opensWithOtherDesign() && offers.of(other) != null)
 
-${"\n" + text(offers.text(view.decision().other()).strip())}
+${"\n" + text(offers.text(other).strip())}
 @endif
 ${"\n\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", "\n")}
 @if(brief.examples())
@@ -31,6 +33,7 @@ All names and addresses in this report are examples.${"\n"}
 @for(var tile : brief.numbers())
 - ${text(tile.about())}: **${text(tile.value())}** (${text(tile.note())})${tile.missed() ? " (missed)" : ""}
 @endfor
+@template.order(view = view, offers = offers)
 @template.why(view = view, offers = offers)
 @template.decision(view = view, offers = offers)
 @endif
@@ -56,21 +59,30 @@ All names and addresses in this report are examples.${"\n"}
 @for(var row : view.comparison())
 | ${text(row.about())} |@for(var cell : row.cells()) ${text(cell)} |@endfor${""}
 @endfor
+@if(other != null && other.asGood() != null && !brief.opensWithOtherDesign())
+
+${"\n" + text(offers.text(other).strip())}
+@endif
 @endif
 
 ## When something fails
 
-| If | Writes usually stop for | At most |${brief.showsMeasurements() ? " In our tests |" : ""}
-| --- | --- | --- |${brief.showsMeasurements() ? " --- |" : ""}
-@for(var row : brief.commonFailures())
-!{var band = row.bands().get(0);}
-| ${text(row.title())} | ${band.outage().unbounded() ? brief.most(band) : band.likely()} | ${brief.most(band)} |${!brief.showsMeasurements() ? "" : band.outage().figures().measured().isEmpty() ? " not measured |" : " " + band.outage().figures().measured() + " |"}
+| The ${view.single() ? "server" : "cluster"} recovers if | Writes usually stop for | At most |
+| --- | --- | --- |
+@for(var row : recovery.automatic())
+| ${text(row.failure().english())} | ${text(row.usually().english())} | ${text(row.atMost().english())} |
 @endfor
 
-${text(view.sides().get(0).whose())}
+${text(recovery.basis() + " " + brief.clientAdvice())}
 
-@for(var limit : view.decision().limits())
-- ${text(limit.english())}
+| Someone must act if | It takes | What helps |
+| --- | --- | --- |
+@for(var row : recovery.manual())
+| ${text(row.failure().english())} | ${text(row.takes().english())} | ${text(row.helps().english())} |
+@endfor
+
+@for(var note : recovery.notes())
+${text(note.english())}
 @endfor
 @template.notices(title = "Other risks", offers = offers, notices = brief.otherRisks())
 @if(!view.decision().splitBrain().isEmpty())

@@ -59,6 +59,7 @@ ${"\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", 
 @for(var tile : view.tiles())
 - ${tile.about()}: ${tile.value()}${tile.missed() ? " (missed)" : ""}. ${tile.note()}
 @endfor
+- ${brief.clientAdvice().english()}
 @endif
 @for(var notice : view.blockers())
 - ${yaml.advice(notice, offers)}

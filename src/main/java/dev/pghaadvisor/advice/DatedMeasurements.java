@@ -95,7 +95,7 @@ final class DatedMeasurements {
 		List<Forecast> forecasts = Forecasts.of(cluster);
 		if (!facts.isAsGenerated()) {
 			// Other timers affect outage times, and no recording covers them.
-			return new DesignForecast(cluster, forecasts, List.of());
+			return new DesignForecast(cluster, forecasts, List.of(), Map.of());
 		}
 		Timers timers = Timers.of(facts.patroni(), facts.synchronous(), balancer, facts.probes());
 		Shape recorded = shape.withoutAddOns();
@@ -103,7 +103,8 @@ final class DatedMeasurements {
 		this.measurements.of(recorded, timers)
 			.forEach((one) -> sentences.addAll(sentences(one.evidence(), shape.addOns())));
 		return new DesignForecast(cluster,
-				this.measurements.beside(forecasts, recorded, timers, this::withEarlierFiles), sentences);
+				this.measurements.beside(forecasts, recorded, timers, this::withEarlierFiles), sentences,
+				this.measurements.outages(recorded, timers));
 	}
 
 	private List<String> sentences(Evidence evidence, AddOns addOns) {

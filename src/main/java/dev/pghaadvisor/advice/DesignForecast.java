@@ -1,10 +1,14 @@
 package dev.pghaadvisor.advice;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.Forecasts;
+import dev.pghaadvisor.forecast.Scenario;
+import dev.pghaadvisor.forecast.evidence.MeasuredOutage;
 import dev.pghaadvisor.plan.shape.Shape;
 
 /**
@@ -13,16 +17,27 @@ import dev.pghaadvisor.plan.shape.Shape;
  * @param assessment the cluster in that design
  * @param forecasts one forecast per failure scenario
  * @param measured sentences about the lab's measurements, or empty if there are none
+ * @param tested the range of each outage that the lab measured
  */
-public record DesignForecast(Assessment assessment, List<Forecast> forecasts, List<String> measured) {
+public record DesignForecast(Assessment assessment, List<Forecast> forecasts, List<String> measured,
+		Map<Scenario, MeasuredOutage> tested) {
 
 	public DesignForecast {
 		forecasts = List.copyOf(forecasts);
 		measured = List.copyOf(measured);
+		tested = Map.copyOf(tested);
 	}
 
 	public Shape shape() {
 		return this.assessment.shape();
+	}
+
+	public Optional<Forecast> of(Scenario scenario) {
+		return this.forecasts.stream().filter((one) -> one.scenario() == scenario).findFirst();
+	}
+
+	public Optional<MeasuredOutage> tested(Scenario scenario) {
+		return Optional.ofNullable(this.tested.get(scenario));
 	}
 
 	/** The forecast behind the outage bound, with the lab's runs. */

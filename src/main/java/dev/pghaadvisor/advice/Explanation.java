@@ -226,6 +226,16 @@ public final class Explanation {
 			.isPresent();
 	}
 
+	/**
+	 * The questions of the requirements that a design meets, while this cluster doesn't.
+	 */
+	public List<String> onlyMetBy(Design design) {
+		return Optional.ofNullable(this.tradeOffs)
+			.flatMap((all) -> all.inDesign(design)
+				.map((trial) -> all.current().unmet().stream().filter(trial::meets).toList()))
+			.orElse(List.of());
+	}
+
 	/** What the other design gives up. */
 	public List<Message> costsOf(Design design) {
 		return Optional.ofNullable(this.tradeOffs)

@@ -35,6 +35,10 @@ public record OutageFigures(double boundSeconds, String usually, String atMost, 
 				bound.isEmpty() ? most : (long) forecast.best() + " to " + whole + " s", measured(forecast));
 	}
 
+	public OutageFigures withUsual(String time) {
+		return new OutageFigures(this.boundSeconds, time, this.atMost, this.range, this.measured);
+	}
+
 	public static String seconds(double seconds) {
 		return (seconds > 0 && seconds < 1) ? Messages.text("outage.under-a-second") : Math.round(seconds) + " s";
 	}
@@ -43,7 +47,7 @@ public record OutageFigures(double boundSeconds, String usually, String atMost, 
 	 * The runs of an outage without an end only count from the repair, so they are left
 	 * out.
 	 */
-	public static String measured(Forecast forecast) {
+	private static String measured(Forecast forecast) {
 		return (forecast.runs().isEmpty() || forecast.unbounded()) ? "" : new DrillSummary(
 				new Evidence.Drill(forecast.scenario().id(), Evidence.Expected.of(forecast), false, 0, forecast.runs()))
 			.outageRange();

@@ -278,7 +278,7 @@ final class Remedies {
 	private Message elsewhere(String question) {
 		return (this.answers.is(question, "99.999")
 				|| this.answers.is(question, "zero") && this.answers.is("sites", "distant"))
-						? Message.of("remedy.distributed") : Message.NONE;
+						? Message.of("remedy.other-database") : Message.NONE;
 	}
 
 }

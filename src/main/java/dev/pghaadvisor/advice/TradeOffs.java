@@ -73,6 +73,7 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 	boolean onlyRaisesTheLimit(Map<String, String> change, Trial trial) {
 		return change.keySet().equals(Set.of("hosts")) && trial.nodes().equals(this.current.nodes())
 				&& trial.machines() == this.current.machines()
+				&& trial.sketch().hasStandbyServer() == plan().hasStandbyServer()
 				&& trial.sketch().synchronous().equals(plan().synchronous());
 	}
 

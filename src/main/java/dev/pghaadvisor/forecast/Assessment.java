@@ -144,8 +144,25 @@ public final class Assessment {
 
 	/** The estimate with other staff or hardware. */
 	Availability availability(Team team, FailureDomains domains) {
-		return Availability.of(answers().get(Promise.CHOICE), shape(), this.deciding.get(),
-				this.typed.over(Assumptions.usual(shape(), team, domains, serverLoss(), repairHours())));
+		return Availability.of(answers().get(Promise.CHOICE), shape(), this.deciding.get(), assumptions(team, domains));
+	}
+
+	/**
+	 * The time that the availability estimate assumes for an event that needs a person.
+	 */
+	public RepairTime repair(Event event) {
+		FailureDomains domains = answers().get(FailureDomains.CHOICE);
+		return new RepairTime(assumptions(answers().get(Team.CHOICE), domains).minutes(event),
+				assumptions(Team.DBA_ON_CALL, domains).minutes(event));
+	}
+
+	/** The minutes that the availability estimate assumes for a lone server's restart. */
+	public int rebootMinutes() {
+		return SingleServer.REBOOT_MINUTES;
+	}
+
+	private Assumptions assumptions(Team team, FailureDomains domains) {
+		return this.typed.over(Assumptions.usual(shape(), team, domains, serverLoss(), repairHours()));
 	}
 
 	/**

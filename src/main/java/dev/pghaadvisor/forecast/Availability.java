@@ -4,8 +4,6 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.shape.Shape;
@@ -23,12 +21,6 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	private static final double YEAR = 365 * 24 * 3600.0;
 
 	private static final double MINUTE = 60;
-
-	/** {@link #yearsMissed} divides the budget into this many steps. */
-	private static final int STEPS = 1000;
-
-	/** An event below this share of the budget only counts with its yearly average. */
-	private static final double SHORT_EVENT = 0.02;
 
 	/**
 	 * The downtime caused by one kind of event.
@@ -108,30 +100,15 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	}
 
 	/**
-	 * How many of 100 years would exceed the budget, if events happen independently at
-	 * their assumed rates.
+	 * The longest repair that is assumed to happen at all, in minutes, or 0 if there is
+	 * none.
 	 */
-	public long yearsMissed() {
-		Map<Boolean, List<Term>> byLength = this.terms.stream()
-			.collect(Collectors.partitioningBy((term) -> term.seconds() > SHORT_EVENT * this.budgetSeconds));
-		double left = this.budgetSeconds
-				- byLength.getOrDefault(false, List.of()).stream().mapToDouble(Term::total).sum();
-		return (left <= 0) ? 100 : Math.round(100 * (1 - chanceWithin(left, byLength.getOrDefault(true, List.of()))));
-	}
-
-	/** Panjer's recursion gives the chance of each total downtime. */
-	private static double chanceWithin(double seconds, List<Term> events) {
-		double[] chance = new double[STEPS + 1];
-		chance[0] = Math.exp(-events.stream().mapToDouble(Term::perYear).sum());
-		for (int total = 1; total <= STEPS; total++) {
-			for (Term event : events) {
-				int length = (int) Math.ceil(event.seconds() / seconds * STEPS);
-				if (length <= total) {
-					chance[total] += event.perYear() * length / total * chance[total - length];
-				}
-			}
-		}
-		return Arrays.stream(chance).sum();
+	public double longestRepairMinutes() {
+		return this.terms.stream()
+			.filter((term) -> term.people() && term.perYear() > 0)
+			.mapToDouble((term) -> term.seconds() / MINUTE)
+			.max()
+			.orElse(0);
 	}
 
 }

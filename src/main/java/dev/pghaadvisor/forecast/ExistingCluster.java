@@ -93,8 +93,7 @@ public record ExistingCluster(ClusterFacts facts, long maximumLag, Set<Trait> tr
 	}
 
 	private Requirement outage(Answers answers, List<Forecast> forecasts) {
-		OutageBound bound = new OutageBound(Forecasts.leaderFailure(forecasts), 0,
-				this.facts.synchronous().quorum() ? Forecasts.REPLICA_RETRY : 0);
+		OutageBound bound = OutageBound.withoutQueries(Forecasts.leaderFailure(forecasts), this.facts);
 		int limit = Shortfalls.allowedOutage(answers);
 		return verdict("rto", (bound.seconds() <= limit) ? Status.MET : Status.MISSED, "outage", bound.seconds(),
 				bound.poolSeconds(), limit);

@@ -26,6 +26,11 @@ public record OutageBound(Forecast lost, int querySeconds, int commitSeconds) {
 				plan.synchronous().quorum() ? Forecasts.REPLICA_RETRY : 0);
 	}
 
+	/** The bound for a change of leader in a cluster whose queries we don't know. */
+	public static OutageBound withoutQueries(Forecast forecast, ClusterFacts facts) {
+		return new OutageBound(forecast, 0, facts.synchronous().quorum() ? Forecasts.REPLICA_RETRY : 0);
+	}
+
 	/**
 	 * Returns whether writes wait until the failed host is back, or until a query ends.
 	 */

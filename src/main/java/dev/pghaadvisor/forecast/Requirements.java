@@ -265,7 +265,7 @@ public final class Requirements {
 	private void connections() {
 		if (this.answers.is("drivers", "single-host", "unknown")) {
 			if (this.shape.entry() == ClientAccess.MULTI_HOST) {
-				add("drivers", Status.NOT_COVERED, "no-address");
+				add("drivers", Status.NOT_COVERED, "every-address");
 			}
 			else if (OtherSite.of(this.plan).isPresent() && this.answers.is("drivers", "single-host")) {
 				add("drivers", Status.NOT_COVERED, "other-address");

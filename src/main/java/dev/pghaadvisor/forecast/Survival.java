@@ -98,6 +98,10 @@ public record Survival(Shape shape, Synchronous mode, List<HostSlot> hosts, @Nul
 		return pairs().filter((pair) -> !survives(pair)).toList();
 	}
 
+	public boolean survivesSomePair() {
+		return pairs().anyMatch(this::survives);
+	}
+
 	public List<List<HostSlot>> databasePairs() {
 		return pairs().filter((pair) -> count(pair, Role.POSTGRESQL) == 2).toList();
 	}

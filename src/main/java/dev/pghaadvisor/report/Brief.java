@@ -81,6 +81,29 @@ public record Brief(Report view) {
 		return EarlierDrawing.of(this.view);
 	}
 
+	/** The changes that alter the advice, with one for each group of similar ones. */
+	public List<ReportView.Change> changes() {
+		return this.view.changes().stream().filter((change) -> !change.merged().isEmpty()).toList();
+	}
+
+	/** The figures only hold for clients that notice a dead host. */
+	public Message clientAdvice() {
+		return Message
+			.of((this.view.designs().size() > 1) ? "sections.client-settings" : "sections.client-settings-alone");
+	}
+
+	/**
+	 * Returns whether the other design's offer belongs on the first screen, instead of
+	 * below the comparison.
+	 */
+	public boolean opensWithOtherDesign() {
+		Decision.OtherDesign other = this.view.decision().other();
+		if (other == null) {
+			return false;
+		}
+		return this.view.predatesRecovery() ? other.asGood() != null : !other.meets().isEmpty();
+	}
+
 	public List<Tile> numbers() {
 		return this.view.tiles().stream().limit(this.view.facts().topTiles()).toList();
 	}
@@ -142,7 +165,7 @@ public record Brief(Report view) {
 	}
 
 	/**
-	 * The five most common failures of the report's own design. Across sites, a failed
+	 * The five most common failures in a report before schema 19. Across sites, a failed
 	 * site is one of them.
 	 */
 	public List<FailureChart.Row> commonFailures() {

@@ -35,7 +35,7 @@ public record Budget(String target, double allowedSeconds, double machineSeconds
 			return all + ".";
 		}
 		if (this.fits) {
-			return all + " on average, which meets the target with " + minutes(left) + " to spare." + outliers();
+			return all + " on average, which meets the target with " + minutes(left) + " to spare.";
 		}
 		return all + ", which misses the target by " + minutes(-left) + ". "
 				+ (single ? "Automatic failover would shorten the longest outages."
@@ -44,9 +44,12 @@ public record Budget(String target, double allowedSeconds, double machineSeconds
 	}
 
 	/**
-	 * Describes how often a single long outage exceeds the yearly budget. The average
-	 * doesn't show this risk.
+	 * Reports before schema 19 also counted the years with one outage over the budget.
 	 */
+	public String earlierVerdict(boolean single) {
+		return verdict(single) + ((this.fits && this.allowedSeconds > 0) ? outliers() : "");
+	}
+
 	private String outliers() {
 		double perYear = this.terms.stream()
 			.filter((term) -> term.seconds() > this.allowedSeconds)

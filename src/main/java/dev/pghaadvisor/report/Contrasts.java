@@ -71,13 +71,27 @@ final class Contrasts {
 		return Messages.text("contrast." + key, arguments);
 	}
 
+	/** The machines of each design in the comparison, starting with the report's own. */
+	static List<Integer> machines(Recommendation recommendation) {
+		return designs(recommendation).stream()
+			.map((one) -> machines(one.shape(), OtherSite.of(one.plan()).orElse(null)))
+			.toList();
+	}
+
 	/** Counts both sites and the backup hosts, as the order does. */
+	private static int machines(Shape shape, @Nullable OtherSite other) {
+		if (other == null) {
+			return shape.nodes().hosts() + (shape.extraBackupHost() ? 1 : 0);
+		}
+		return shape.nodes().hosts() + standbyNodes(shape, other).hosts() + other.backupHosts();
+	}
+
 	private static String operate(Shape shape, @Nullable OtherSite other) {
 		if (other == null) {
-			return text("machines", shape.nodes().hosts() + (shape.extraBackupHost() ? 1 : 0), shape.services());
+			return text("machines", machines(shape, null), shape.services());
 		}
 		Shape standby = shape.forStandby(standbyNodes(shape, other)).withoutBackups();
-		return text("machines", shape.nodes().hosts() + standby.nodes().hosts() + other.backupHosts(),
+		return text("machines", machines(shape, other),
 				shape.withoutBackups().services() + standby.services() + other.backupHosts());
 	}
 

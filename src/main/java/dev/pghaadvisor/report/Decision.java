@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Remedy;
@@ -38,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * @param splitBrain what keeps two hosts from accepting writes (since schema 12)
  * @param haproxy whether the cluster needs HAProxy (since schema 12)
  * @param layers the offer of own hosts for etcd and HAProxy (since schema 15)
- * @param limits the failures that the cluster doesn't handle by itself (since schema 16)
+ * @param limits the failures that the cluster doesn't handle by itself (since schema 16).
+ * Since schema 19, pages show {@link Recovery} instead
  */
 public record Decision(List<Verdict> requirements, List<Order> order, List<Message> migration, List<Message> gains,
 		@Nullable OtherDesign other, List<Message> sizing, @Nullable FewerHosts fewerHosts, List<Message> splitBrain,
@@ -47,8 +47,6 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	/** Blocked advice and reports before schema 10 have no verdicts. */
 	static final Decision NONE = new Decision(List.of(), List.of(), List.of(), List.of(), null, List.of(), null,
 			List.of(), null, null, List.of());
-
-	private static final Set<String> ADD_ONS = Set.of("backups", "monitoring", "pooler");
 
 	public Decision {
 		requirements = List.copyOf(requirements);
@@ -115,11 +113,17 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	 * @param asGood says that it meets the same requirements, or null if it doesn't
 	 * (since schema 16)
 	 * @param givesUp what gets worse with it (since schema 16)
+	 * @param meets the questions of the unmet requirements that it meets (since schema
+	 * 19)
+	 * @param saves the machines that it saves, or {@link Message#NONE} (since schema 19)
 	 */
-	public record OtherDesign(Message words, String query, @Nullable Message asGood, List<Message> givesUp) {
+	public record OtherDesign(Message words, String query, @Nullable Message asGood, List<Message> givesUp,
+			List<String> meets, Message saves) {
 
 		public OtherDesign {
 			givesUp = ReportView.orEmpty(givesUp);
+			meets = ReportView.orEmpty(meets);
+			saves = (saves != null) ? saves : Message.NONE;
 		}
 
 	}
@@ -163,7 +167,7 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		return keys.stream().map((key) -> Message.of("limit." + key)).toList();
 	}
 
-	private static List<String> betweenSites(Assessment cluster) {
+	static List<String> betweenSites(Assessment cluster) {
 		if (!cluster.survival().spansSites()) {
 			return List.of();
 		}
@@ -191,8 +195,12 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		boolean asGood = !misses && recommendation.explanation().isAsGood(design);
 		String key = recommendation.requirements().stream().allMatch(Requirement::met) ? "decision.both-meet"
 				: "decision.both-meet-the-same";
+		List<Integer> machines = Contrasts.machines(recommendation);
+		Message saves = (machines.get(1) < machines.get(0))
+				? Message.of("offer.saves-machines", machines.get(1), machines.get(0)) : Message.NONE;
 		return new OtherDesign(Message.of("decision.take-" + design.id()), ReportView.query(query),
-				asGood ? Message.of(key) : null, recommendation.explanation().costsOf(design));
+				asGood ? Message.of(key) : null, recommendation.explanation().costsOf(design),
+				recommendation.explanation().onlyMetBy(design), saves);
 	}
 
 	private static List<Verdict> verdicts(Recommendation recommendation) {
@@ -203,18 +211,9 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 			verdicts.add(new Verdict(one.question(), Message.of("requirement." + one.question()), one.status().id(),
 					one.reason(), remedy.orElse(null), remedy.map((way) -> fix(way, recommendation)).orElse(null),
 					Said.of(recommendation.advice().answers().statedOrChosen(one.question())), !one.scored(),
-					ifStated.id(), label(one, ifStated)));
+					ifStated.id(), Message.of("status." + ifStated.id())));
 		}
 		return verdicts;
-	}
-
-	/** Only a target that the user set can be missed. */
-	private static Message label(Requirement requirement, Requirement.Status ifStated) {
-		if (!requirement.scored() && ADD_ONS.contains(requirement.question())) {
-			return Message.of("status.not-included");
-		}
-		return Message.of((!requirement.scored() && ifStated == Requirement.Status.MISSED) ? "status.not-met"
-				: "status." + ifStated.id());
 	}
 
 	private static ReportView.@Nullable Fix fix(Remedy remedy, Recommendation recommendation) {

@@ -177,7 +177,7 @@ final class DecisionEffects {
 		if (this.answers.is("drivers", "multi-host")) {
 			return "multi-host";
 		}
-		return this.answers.is("network", "routed") ? "subnets" : "dns";
+		return this.answers.is("network", "routed") ? "no-subnet" : "no-vip";
 	}
 
 	private String readPath() {

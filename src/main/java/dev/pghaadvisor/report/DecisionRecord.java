@@ -65,7 +65,7 @@ public record DecisionRecord(ReportView view) {
 
 	/** Small changes to the answers that would change the decision. */
 	public List<ReportView.Change> reconsider() {
-		return this.view.changes().stream().filter(ReportView.Change::near).limit(MOST_CHANGES).toList();
+		return this.view.brief().changes().stream().filter(ReportView.Change::near).limit(MOST_CHANGES).toList();
 	}
 
 }

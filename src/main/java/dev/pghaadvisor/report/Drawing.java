@@ -73,10 +73,16 @@ public record Drawing(List<Machine> machines, Message entry, boolean routesReads
 	}
 
 	private static Message backups(ClusterPlan plan) {
-		double minutes = Restore.of(plan).minutes();
+
 		return Message.of("drawn.retention", plan.inventory().get(InventoryFields.BACKUP_RETENTION_DAYS))
-			.then((minutes < LONG_RESTORE_MINUTES) ? Message.of("drawn.restore-minutes", Math.round(minutes))
-					: Message.of("drawn.restore-hours", Math.round(minutes / 6) / 10.0));
+			.then(restoreTime("drawn", plan));
+	}
+
+	/** Rounds the time of a restore, for the messages whose keys start with a prefix. */
+	static Message restoreTime(String prefix, ClusterPlan plan) {
+		double minutes = Restore.of(plan).minutes();
+		return (minutes < LONG_RESTORE_MINUTES) ? Message.of(prefix + ".restore-minutes", Math.round(minutes))
+				: Message.of(prefix + ".restore-hours", Math.round(minutes / 6) / 10.0);
 	}
 
 	public boolean proxied() {

@@ -30,6 +30,9 @@ final class EarlierReports {
 	/** The last schema whose browser tab showed the headline. */
 	static final int LAST_WITH_HEADLINE = 16;
 
+	/** The last schema with one table of failures. */
+	static final int LAST_WITHOUT_RECOVERY = 18;
+
 	static final String WHOSE = "These times apply to an application that opens new connections. Replaying WAL takes extra time. "
 			+ "A connection pool might need up to 8 s more (HikariCP backs off after errors).";
 

@@ -56,11 +56,17 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 	/**
 	 * @param answers all answers after the change
 	 * @param question the question that changes (since schema 16)
-	 * @param fix the action and its costs, for the one flip that the report offers (since
-	 * schema 18)
+	 * @param fix the action and its costs, for the first flip (since schema 18). Only
+	 * that schema shows them
 	 */
 	public record Flip(Message condition, Map<String, String> answers, @Nullable String question,
 			ReportView.@Nullable Fix fix) {
+
+		/** "You could do without HAProxy" would then be false. */
+		boolean losesARequirement() {
+			return this.fix != null
+					&& this.fix.givesUp().stream().anyMatch((cost) -> cost.key().startsWith("trade.requirement"));
+		}
 
 		public String query() {
 			return ReportView.query(this.answers);

@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 
 import dev.pghaadvisor.advice.DesignForecast;
-import dev.pghaadvisor.advice.OutageFigures;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Availability;
@@ -190,8 +189,9 @@ final class KeyResults {
 			return new ReportView.Tile("outage", about, bound.words(),
 					limit + (lost.unbounded() ? lost.how() : Messages.text("miss.own-delay.because")), kept);
 		}
-		String measured = lost.runs().isEmpty() ? "Not measured with these settings." : Messages
-			.text(lost.earlierFiles() ? "tile.measured-earlier" : "tile.measured", OutageFigures.measured(lost));
+		String measured = own.tested(lost.scenario())
+			.map((tested) -> Messages.text(lost.earlierFiles() ? "tile.tested-earlier" : "tile.tested", tested.words()))
+			.orElse("Not measured with these settings.");
 		return new ReportView.Tile("outage", about, Messages.text("tile.about", bound.typical()), limit + measured,
 				kept, Message.of("tile.worst-case", bound.seconds()));
 	}
@@ -212,9 +212,8 @@ final class KeyResults {
 	private static ReportView.Tile year(Availability year, ClusterPlan plan, Optional<Availability> shared,
 			@Nullable Boolean kept) {
 		Answers answers = plan.advice().answers();
-		String assumed = " " + Messages.text("tile.repairs." + answers.option("team"))
-				+ (plan.shape().addOns().monitoring() ? "" : " " + Messages.text("tile.own-monitoring")) + " "
-				+ basis(year);
+		String assumed = " " + basis(year)
+			.then(plan.shape().addOns().monitoring() ? Message.NONE : Message.of("tile.needs-monitoring"));
 		String otherwise = shared.filter((one) -> year.fits() && !one.fits())
 			.map((one) -> " Only " + one.percent() + "% if hosts share hardware.")
 			.orElse("");
@@ -228,15 +227,9 @@ final class KeyResults {
 
 	/** An average hides that one long repair can use up a year's budget. */
 	private static Message basis(Availability year) {
-		Message basis = Message
-			.of((year.peopleSeconds() > year.machineSeconds()) ? "tile.mostly-repairs" : "tile.assumed-rates");
-		if (year.budgetSeconds() == 0) {
-			return basis;
-		}
-		long years = year.yearsMissed();
-		String target = year.target() + "%";
-		return basis
-			.then((years == 0) ? Message.of("tile.years.hardly", target) : Message.of("tile.years", years, target));
+		double longest = year.longestRepairMinutes();
+		return Message.of("tile.average")
+			.then((longest > 0) ? Message.of("tile.longest-repair", Recovery.roughly(longest)) : Message.NONE);
 	}
 
 	/** "Why this design" shows the limits that the user didn't set. */

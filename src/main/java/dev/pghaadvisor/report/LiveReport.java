@@ -142,7 +142,12 @@ final class LiveReport implements Report {
 				availability(), facts().steps().stream().map(Message::english).toList(), this.recommendation.missing(),
 				(this.plan != null) ? Topology.svg(this.plan) : "", rulesVersion(), generatorVersion(), alternatives(),
 				comparison(), facts(), decision(), this.change, replay(), clientSettings(), opening(), designReasons(),
-				drawing());
+				drawing(), recovery());
+	}
+
+	@Override
+	public @Nullable Recovery recovery() {
+		return this.recommendation.explanation().ownForecast().map(Recovery::of).orElse(null);
 	}
 
 	@Override

@@ -62,9 +62,15 @@ public record Offer(Message gain, List<Message> costs, String action, String que
 				Message.of("offer.not-alone").then(Message.of("remedy.layout", words.arguments().toArray()));
 			case "remedy.lower-target" -> Message.of("offer.lower-target");
 			case "sentences" ->
-				whole((Message) words.arguments().get(1), meets).then((Message) words.arguments().get(0));
+				withReason((Message) words.arguments().get(0), (Message) words.arguments().get(1), meets);
 			default -> words;
 		};
+	}
+
+	/** Reports before schema 19 store another reason, which they show last. */
+	private static Message withReason(Message reason, Message remedy, Message meets) {
+		return reason.key().equals("remedy.other-database") ? reason.then(Message.of("offer.looser-target"))
+				: whole(remedy, meets).then(reason);
 	}
 
 	static Map<String, String> answers(String query) {

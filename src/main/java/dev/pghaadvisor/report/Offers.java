@@ -62,7 +62,12 @@ public final class Offers {
 		return this;
 	}
 
-	private static Offer remedyFor(List<Verdict> verdicts, Verdict last) {
+	private Offer remedyFor(List<Verdict> verdicts, Verdict last) {
+		Decision.OtherDesign other = this.view.decision().other();
+		if (last.fix() == null && other != null
+				&& verdicts.stream().map(Verdict::question).allMatch(other.meets()::contains)) {
+			return toTake(other);
+		}
 		Offer offer = Offer.of(Objects.requireNonNull(last.remedy()), last.fix(),
 				Message.of("offer.meets", verdicts.size(), titles(verdicts)));
 		if (last.fix() != null || verdicts.size() == 1) {
@@ -112,22 +117,46 @@ public final class Offers {
 	Offers withOtherDesign() {
 		Decision.OtherDesign other = this.view.decision().other();
 		if (other != null) {
-			Message gain = Objects.requireNonNullElse(other.asGood(),
-					Message.of("offer.instead-of-" + this.view.design()));
-			add(other, new Offer(gain, other.givesUp(), other.words().english(), other.query(), Offer.Kind.DESIGN));
+			add(other, toTake(other));
 		}
 		HaproxyAnswer haproxy = this.view.shownHaproxy();
 		if (haproxy != null && !haproxy.flips().isEmpty() && this.view.decision().unmet().size() < MANY_UNMET) {
 			HaproxyAnswer.Flip flip = haproxy.flips().get(0);
-			ReportView.Fix fix = Objects.requireNonNullElseGet(flip.fix(),
-					() -> new ReportView.Fix(Messages.text("action.show"), flip.query(), List.of()));
-			Offer offer = new Offer(Message.of("offer.flip", haproxy.unless(), flip.condition()), fix.givesUp(),
-					fix.words(), fix.query(), Offer.Kind.DESIGN);
+			if (!this.view.predatesRecovery() && haproxy.needed() && flip.losesARequirement()) {
+				return this;
+			}
+			Offer offer = condition(Message.of("offer.flip", haproxy.unless(), flip.condition()), flip);
 			this.topics.stream()
 				.filter((topic) -> topic.questions().contains(flip.question()))
 				.forEach((topic) -> add(topic, offer));
 		}
 		return this;
+	}
+
+	private Offer toTake(Decision.OtherDesign other) {
+		List<Verdict> met = this.view.decision()
+			.unmet()
+			.stream()
+			.filter((one) -> other.meets().contains(one.question()))
+			.toList();
+		Message gain = met.isEmpty()
+				? Objects.requireNonNullElse(other.asGood(), Message.of("offer.instead-of-" + this.view.design()))
+				: Message.of("offer.meets", met.size(), titles(met));
+		return new Offer(gain.then(other.saves()), other.givesUp(), other.words().english(), other.query(),
+				Offer.Kind.DESIGN);
+	}
+
+	/**
+	 * A fact about the user isn't a choice, so it has no button and no price. Earlier
+	 * reports keep both.
+	 */
+	private Offer condition(Message sentence, HaproxyAnswer.Flip flip) {
+		if (!this.view.predatesRecovery()) {
+			return new Offer(sentence, List.of(), "", "", Offer.Kind.DESIGN);
+		}
+		ReportView.Fix fix = Objects.requireNonNullElseGet(flip.fix(),
+				() -> new ReportView.Fix(Messages.text("action.show"), flip.query(), List.of()));
+		return new Offer(sentence, fix.givesUp(), fix.words(), fix.query(), Offer.Kind.DESIGN);
 	}
 
 	private void add(Object part, Offer offer) {

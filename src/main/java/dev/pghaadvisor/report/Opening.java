@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assessment;
+import dev.pghaadvisor.forecast.ServerLoss;
 import dev.pghaadvisor.forecast.evidence.QueryWait;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
@@ -50,17 +51,23 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 		if (plan.shape().single()) {
 			String kind = OtherSite.of(plan).isPresent() ? "two-servers" : "one-server";
 			return new Opening(Message.of("opening." + (recommendation.keepsRunning() ? "keep." : "build.") + kind),
-					setup(plan), reason, Message.of("gain." + kind), OtherSite.of(plan).isPresent()
-							? Message.of(PROMOTION) : Message.of("price.one-server", cluster.repairHours()),
-					ExistingServer.of(plan));
+					setup(plan), reason, Message.of("gain." + kind), serverPrice(cluster), ExistingServer.of(plan));
 		}
 		Message title = Message.of("opening." + urging(recommendation) + "." + plan.shape().design().id());
 		OptionalLong saved = saved(cluster, recommendation.explanation().otherDesign());
 		return (plan.shape().design() == Design.FULL)
-				? new Opening(title, setup(plan), reason, fullGain(plan.shape(), deciding, saved),
-						fullPrice(plan, saved), ExistingServer.of(plan))
+				? new Opening(title, setup(plan), reason, fullGain(plan, deciding, saved),
+						fullPrice(plan, saved, Contrasts.machines(recommendation)), ExistingServer.of(plan))
 				: new Opening(title, setup(plan), reason, simpleGain(plan.shape()), simplePrice(plan.shape(), saved),
 						ExistingServer.of(plan));
+	}
+
+	private static Message serverPrice(Assessment server) {
+		if (OtherSite.of(server.plan()).isPresent()) {
+			return Message.of(PROMOTION);
+		}
+		return (server.serverLoss() == ServerLoss.EVERYTHING) ? Message.of("price.only-copy")
+				: Message.of("price.one-server", server.repairHours());
 	}
 
 	private static String urging(Recommendation recommendation) {
@@ -118,7 +125,11 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 	}
 
 	/** The waits were only measured behind a virtual IP. */
-	private static Message fullGain(Shape shape, Optional<Finding> deciding, OptionalLong saved) {
+	private static Message fullGain(ClusterPlan plan, Optional<Finding> deciding, OptionalLong saved) {
+		Shape shape = plan.shape();
+		if (shape.entry() == ClientAccess.MULTI_HOST && plan.advice().answers().is("drivers", "multi-host")) {
+			return Message.of(shape.entryOnDatabaseHosts() ? "gain.beyond-drivers.shared" : "gain.beyond-drivers");
+		}
 		if (deciding
 			.filter((one) -> one.effect().side().equals(Optional.of(Design.FULL))
 					&& one.answers().containsKey("read-scaling"))
@@ -128,14 +139,27 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 		if (saved.orElse(0) > 0) {
 			return Message.of("gain.faster", saved.getAsLong());
 		}
-		return (shape.entry() == ClientAccess.KEEPALIVED) ? measuredWaits("gain.waiting", shape)
+		return (shape.entry() == ClientAccess.KEEPALIVED) ? measuredWaits("gain.power-loss", shape)
 				: Message.of(shape.entryOnDatabaseHosts() ? "gain.ends.shared" : "gain.ends");
 	}
 
-	private static Message fullPrice(ClusterPlan plan, OptionalLong saved) {
+	/**
+	 * @param totals this cluster's machines, and the simple design's if that can work
+	 */
+	private static Message fullPrice(ClusterPlan plan, OptionalLong saved, List<Integer> totals) {
+		// Where the outage limit decided, even a few seconds matter.
+		boolean wonOnOutage = plan.advice()
+			.findings()
+			.stream()
+			.anyMatch((one) -> one.effect() instanceof Effect.Prevail && one.answers().containsKey("rto"));
+		String speed = (saved.orElse(1) == 0 && !wonOnOutage) ? ".as-long" : "";
+		if (totals.size() > 1) {
+			return (totals.get(0) > totals.get(1)) ? Message.of("price.totals" + speed, totals.get(0), totals.get(1))
+					: Message.of("price.shared" + speed);
+		}
 		int machines = plan.shape().nodes().dedicated(Role.HAPROXY)
 				+ OtherSite.of(plan).map((other) -> other.shape().nodes().dedicated(Role.HAPROXY)).orElse(0);
-		String speed = (saved.orElse(1) == 0) ? ".as-long" : "";
+
 		return (machines == 0) ? Message.of("price.shared" + speed) : Message.of("price.own-hosts" + speed, machines);
 	}
 
@@ -148,7 +172,7 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 			return Message.of("price.slower", saved.getAsLong());
 		}
 		if (shape.entry() == ClientAccess.KEEPALIVED) {
-			return measuredWaits("price.waiting", shape);
+			return measuredWaits("price.power-loss", shape);
 		}
 		return Message.of(shape.entry().balanced() ? "price.balancer" : "price.drivers");
 	}

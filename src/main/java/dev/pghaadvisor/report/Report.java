@@ -83,6 +83,14 @@ public interface Report {
 		return false;
 	}
 
+	/**
+	 * Returns whether the report was stored before schema 19, and keeps the sections and
+	 * offers of its release.
+	 */
+	default boolean predatesRecovery() {
+		return false;
+	}
+
 	String generatorVersion();
 
 	Alternatives alternatives();
@@ -98,6 +106,8 @@ public interface Report {
 	@Nullable DesignReasons designReasons();
 
 	@Nullable Drawing drawing();
+
+	@Nullable Recovery recovery();
 
 	@Nullable ClusterChange clusterChange();
 

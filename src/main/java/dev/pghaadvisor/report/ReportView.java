@@ -69,6 +69,7 @@ import org.jspecify.annotations.Nullable;
  * @param designReasons what follows from each topic, or null without a cluster (since
  * schema 16)
  * @param drawing the layers, or null without a cluster (since schema 16)
+ * @param recovery the tables of failures, or null without a cluster (since schema 19)
  */
 public record ReportView(int schema, @Nullable String design, String headline, String summary, String why,
 		String margin, String advised, List<Tile> tiles, String cluster, CoverPage sheet, List<GivenAnswer> answers,
@@ -78,10 +79,11 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		List<String> missing, String topology, String rulesVersion, String generatorVersion, Alternatives alternatives,
 		List<Contrast> comparison, Facts facts, Decision decision, @Nullable ClusterChange clusterChange,
 		@Nullable Replay replay, @Nullable ClientSettings clientSettings, @Nullable Opening opening,
-		@Nullable DesignReasons designReasons, @Nullable Drawing drawing) implements Report {
+		@Nullable DesignReasons designReasons, @Nullable Drawing drawing,
+		@Nullable Recovery recovery) implements Report {
 
 	/** The current schema version. */
-	static final int SCHEMA = 18;
+	static final int SCHEMA = 19;
 
 	/** The option for "I don't know". */
 	private static final String UNKNOWN = "unknown";
@@ -130,7 +132,7 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 				this.ports, this.settings, this.availability, this.steps, this.missing, this.topology,
 				this.rulesVersion, this.generatorVersion, this.alternatives, this.comparison, this.facts,
 				this.decision.withReleasedStatuses(), this.clusterChange, this.replay, this.clientSettings,
-				this.opening, this.designReasons, this.drawing);
+				this.opening, this.designReasons, this.drawing, this.recovery);
 	}
 
 	/** Formats answers as a query string. Ids need no escaping. */
@@ -189,6 +191,11 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	@Override
 	public boolean hasEarlierLayout() {
 		return this.schema <= EarlierReports.LAST_WITHOUT_OPENING;
+	}
+
+	@Override
+	public boolean predatesRecovery() {
+		return this.schema <= EarlierReports.LAST_WITHOUT_RECOVERY;
 	}
 
 	@Override
@@ -315,13 +322,17 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 	 * moves it by only one step
 	 * @param brief a short description of a single-answer change that leads to the other
 	 * design
+	 * @param merged the words for this change and those that only differ in one option,
+	 * or empty if another change has them (since schema 19)
 	 */
-	public record Change(List<String> words, Map<String, String> answers, String outcome, Boolean near, String brief) {
+	public record Change(List<String> words, Map<String, String> answers, String outcome, Boolean near, String brief,
+			List<String> merged) {
 
 		/** Fills in the fields that older stored reports lack. */
 		public Change {
 			near = (near != null) ? near : Boolean.TRUE;
 			brief = orEmpty(brief);
+			merged = (merged != null) ? merged : words;
 		}
 
 		public String query() {

@@ -2,6 +2,7 @@ package dev.pghaadvisor.report;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -134,20 +135,27 @@ final class ReportViews {
 	 * as small.
 	 */
 	static List<ReportView.Change> changes(List<Counterfactual> counterfactuals, Answers answers) {
+		Map<Counterfactual, List<String>> merged = new HashMap<>();
+		counterfactuals.stream()
+			.collect(Collectors.groupingBy(
+					(one) -> List.of(one.change().keySet(), Wording.outcome(one.design()), isNear(one, answers))))
+			.values()
+			.forEach((similar) -> merged.putAll(new SimilarChanges(similar, answers.questionnaire()).words()));
 		List<ReportView.Change> changes = counterfactuals.stream()
-			.map((one) -> change(one, answers))
+			.map((one) -> change(one, answers, merged.getOrDefault(one, List.of())))
 			.sorted(Comparator.comparing((one) -> !one.near()))
 			.toList();
 		return changes.stream().anyMatch(ReportView.Change::near) ? changes
 				: changes.stream()
-					.map((one) -> new ReportView.Change(one.words(), one.answers(), one.outcome(), true, one.brief()))
+					.map((one) -> new ReportView.Change(one.words(), one.answers(), one.outcome(), true, one.brief(),
+							one.merged()))
 					.toList();
 	}
 
-	private static ReportView.Change change(Counterfactual counterfactual, Answers answers) {
+	private static ReportView.Change change(Counterfactual counterfactual, Answers answers, List<String> merged) {
 		return new ReportView.Change(words(counterfactual.change(), answers.questionnaire()),
 				answers.with(counterfactual.change()).given(), Wording.outcome(counterfactual.design()),
-				isNear(counterfactual, answers), brief(counterfactual, answers.questionnaire()));
+				isNear(counterfactual, answers), brief(counterfactual, answers.questionnaire()), merged);
 	}
 
 	/**

@@ -9,6 +9,7 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Forecast;
 import dev.pghaadvisor.forecast.ReplicaReads;
+import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Nodes;
@@ -34,7 +35,7 @@ final class Sides {
 	static ReportView.Side side(DesignForecast forecast) {
 		Assessment cluster = forecast.assessment();
 		Shape shape = cluster.shape();
-		List<Outage> outages = forecast.forecasts().stream().map((one) -> outage(one, cluster)).toList();
+		List<Outage> outages = forecast.forecasts().stream().map((one) -> outage(one, figures(one, forecast))).toList();
 		if (shape.single()) {
 			return new OneServer(cluster.plan()).side(outages);
 		}
@@ -133,7 +134,21 @@ final class Sides {
 		return entry.balanced() ? "A load balancer, which isn't part of the bundle" : "Drivers with a list of hosts";
 	}
 
-	private static Outage outage(Forecast forecast, Assessment cluster) {
+	/**
+	 * No formula predicts when the replicas follow a switchover, so the recordings give
+	 * its usual time.
+	 */
+	private static OutageFigures figures(Forecast forecast, DesignForecast design) {
+		OutageFigures calculated = OutageFigures.of(forecast, design.assessment());
+		if (forecast.scenario() != Scenario.SWITCHOVER) {
+			return calculated;
+		}
+		return design.tested(Scenario.SWITCHOVER)
+			.map((tested) -> calculated.withUsual(tested.words().english()))
+			.orElse(calculated);
+	}
+
+	private static Outage outage(Forecast forecast, OutageFigures figures) {
 		return new Outage(forecast.scenario().id(), forecast.scenario().title(), forecast.best(), forecast.expected(),
 				forecast.worst(), forecast.unbounded(), forecast.clientSees(), forecast.how(), forecast.evidence(),
 				forecast.recording(),
@@ -145,7 +160,7 @@ final class Sides {
 					.stream()
 					.map((lane) -> new Outage.Expected(lane.client(), lane.lane().toString()))
 					.toList(),
-				OutageFigures.of(forecast, cluster), forecast.waitsForRewind());
+				figures, forecast.waitsForRewind());
 	}
 
 }

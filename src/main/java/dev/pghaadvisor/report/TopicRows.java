@@ -136,6 +136,9 @@ final class TopicRows {
 		if (!advice.has(Effect.Prevail.class) && this.plan.shape().entry().balanced()) {
 			return "behind-balancer";
 		}
+		if (this.arguments.deciding().filter((one) -> one.answers().containsKey("network")).isPresent()) {
+			return "balancer-at-hand";
+		}
 		return this.answers.is("drivers", "multi-host") ? "with-drivers" : "by-simple";
 	}
 

@@ -1,10 +1,12 @@
 package dev.pghaadvisor.review;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 import dev.pghaadvisor.forecast.ClusterFacts;
 import dev.pghaadvisor.forecast.Forecast;
+import dev.pghaadvisor.forecast.OutageBound;
 import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.text.Message;
 
@@ -68,9 +70,10 @@ public record Outlook(Message leaderFailure, Message dataLoss, Message switchove
 		if (forecast.unbounded()) {
 			return Message.of("outlook.until-repaired");
 		}
+		OutageBound bound = OutageBound.withoutQueries(forecast, Objects.requireNonNull(prediction.facts()));
 		String none = (scenario == Scenario.ETCD_QUORUM_LOSS) ? "outlook.failsafe" : "outlook.none";
 		return forecast.onlyPauses() ? Message.of(none)
-				: Message.of("outlook.seconds", Math.round(forecast.expected()), (long) Math.ceil(forecast.worst()));
+				: Message.of("outlook.seconds", bound.typical(), bound.seconds());
 	}
 
 }

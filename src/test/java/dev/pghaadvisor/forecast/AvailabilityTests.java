@@ -91,12 +91,10 @@ class AvailabilityTests {
 	}
 
 	@Test
-	void aYearAlsoMissesItsTargetThroughSeveralShorterRepairs() {
-		// Two or more events at a rate of one a year: 1 - 2/e.
-		Availability.Term repair = new Availability.Term("A repair", 1, 2000, true);
-		assertThat(new Availability("99.99", 3153, List.of(repair)).yearsMissed()).isEqualTo(26);
-		Availability.Term restart = new Availability.Term("A restart", 400, 10, false);
-		assertThat(new Availability("99.99", 3153, List.of(restart)).yearsMissed()).isEqualTo(100);
+	void theLongestRepairIgnoresAnEventThatNeverHappens() {
+		List<Availability.Term> terms = List.of(new Availability.Term("rare", 0.1, 3600, true),
+				new Availability.Term("never", 0, 7200, true));
+		assertThat(new Availability("99.9", 100, terms).longestRepairMinutes()).isEqualTo(60);
 	}
 
 }

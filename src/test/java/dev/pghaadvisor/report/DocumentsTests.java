@@ -175,7 +175,9 @@ class DocumentsTests {
 						List.of(new DesignReasons.OtherCluster(new Remedy(text, Map.of(), List.of(text)),
 								new ReportView.Fix(HOSTILE, HOSTILE, List.of(text)))))),
 						text, true, HOSTILE),
-				new Drawing(List.of(machine), text, true, text));
+				new Drawing(List.of(machine), text, true, text),
+				new Recovery(List.of(new Recovery.Automatic(HOSTILE, text, text, text)), text,
+						List.of(new Recovery.Manual(text, text, text)), List.of(text)));
 	}
 
 	private static String text(byte[] bytes) {

@@ -43,10 +43,10 @@ class KeyResultsTests {
 	}
 
 	@Test
-	void showsAverageDowntimeWithTheShareOfWorseYears() {
-		assertThat(view(Map.of()).availability().verdict(false)).contains("on average", "of 100 years, a single event");
-		assertThat(view(Map.of("team", "dba-on-call")).availability().verdict(false)).contains("on average")
-			.doesNotContain("of 100 years");
+	void onlyEarlierReportsCountTheWorseYears() {
+		assertThat(view(Map.of()).availability().earlierVerdict(false)).contains("on average",
+				"of 100 years, a single event");
+		assertThat(view(Map.of()).availability().verdict(false)).contains("on average").doesNotContain("of 100 years");
 	}
 
 	private static List<String> wishes(Map<String, String> answers) {

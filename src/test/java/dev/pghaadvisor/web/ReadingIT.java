@@ -46,6 +46,16 @@ class ReadingIT extends BrowserTest {
 	}
 
 	@Test
+	void theFirstScreenHoldsTheFiguresAndWhatToOrder() {
+		Page page = open(desktop().setViewportSize(1440, 900));
+		page.navigate("/advice?derive=all");
+		for (String part : List.of("#verdict", "#why", ".tiles", ".purchase")) {
+			assertThat(page.locator(part)).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
+		}
+		assertThat(page.locator(".proposal .offer")).hasCount(0);
+	}
+
+	@Test
 	void thePanelKeepsItsSentenceAndFiguresInViewOnASmallLaptop() {
 		for (String language : List.of("en", "de")) {
 			Page page = open(desktop().setViewportSize(1366, 650).setLocale(language));
@@ -85,7 +95,7 @@ class ReadingIT extends BrowserTest {
 		assertThat(reader.innerText("main"))
 			.containsSubsequence("Proposed by: Platform team", "Created on", "We recommend the full design",
 					"Debian 13", "A single server", "Meets 4 of 4 requirements", "with Ansible", "Change the answers",
-					"Why this design", "You need", "You get", "What to order", "Main risks", "If etcd is unreachable",
+					"What to order", "Why this design", "You need", "You get", "Main risks", "Someone must act if",
 					"Open decisions", "etcd records the current leader", "View the configs", "Share this link")
 			.containsOnlyOnce("Share this link");
 		reader.setViewportSize(360, 740);
@@ -221,8 +231,9 @@ class ReadingIT extends BrowserTest {
 		shareFromHere(page);
 		page.waitForURL("**/r/*");
 		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
-		var reasons = page.locator(".topics").boundingBox();
-		assertThat(reasons.y + reasons.height).isLessThan(1016);
+		var order = page.locator("section:has(> #order)").boundingBox();
+		assertThat(order.y + order.height).isLessThan(1016);
+		assertThat(page.locator("#steps + ol")).isVisible();
 	}
 
 	private Page withClipboard() {

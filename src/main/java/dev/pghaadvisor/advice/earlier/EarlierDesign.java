@@ -8,6 +8,7 @@ import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.layout.Layout;
 import dev.pghaadvisor.advice.layout.Layouts;
 import dev.pghaadvisor.advice.planner.Planner;
+import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
@@ -23,6 +24,9 @@ final class EarlierDesign {
 	 */
 	private static final Map<String, Integer> WEIGHTS = Map.of("business-favours-full", -1,
 			"large-workload-favours-full", 0, "planned-reads-need-a-read-port", 0);
+
+	/** Where this rule fires, earlier releases let the drivers overrule every weight. */
+	private static final String DRIVERS = "drivers-leave-gaps";
 
 	private EarlierDesign() {
 	}
@@ -73,10 +77,24 @@ final class EarlierDesign {
 	}
 
 	private static Intent withEarlierWeights(RuleBook book, Intent intent) {
+		if (driversSufficed(book, intent)) {
+			return keeping(Design.SIMPLE, intent);
+		}
 		if (!EarlierRequests.mightRun(intent)) {
 			return intent;
 		}
 		return design(book.advise(intent.answers())).map((design) -> keeping(design, intent)).orElse(intent);
+	}
+
+	/** Unlike the earlier weights, this also applied to requests with derive: all. */
+	private static boolean driversSufficed(RuleBook book, Intent intent) {
+		if (!intent.answers().is("drivers", "multi-host") || intent.layout().hosts().isEmpty()
+				|| Built.isIn(intent.fields()) || Built.asksForDesign(intent.fields())) {
+			return false;
+		}
+		Advice today = book.advise(intent.answers());
+		return today.design() == Design.FULL && today.allows(Design.SIMPLE)
+				&& today.findings().stream().anyMatch((finding) -> finding.rule().equals(DRIVERS));
 	}
 
 	private static Intent keeping(Design design, Intent intent) {

@@ -3,7 +3,9 @@ package dev.pghaadvisor.forecast.evidence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -13,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Forecast;
+import dev.pghaadvisor.forecast.Scenario;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
@@ -25,6 +28,12 @@ import org.springframework.util.function.SingletonSupplier;
 public final class Measurements {
 
 	private static final String BUNDLED = "classpath*:evidence/*.json";
+
+	/**
+	 * A switchover's time differs more between recordings than within one, so this folder
+	 * keeps the switchovers of replaced recordings.
+	 */
+	private static final String SWITCHOVERS = "classpath*:switchovers/*.json";
 
 	private static final String ENDING = ".json";
 
@@ -40,10 +49,14 @@ public final class Measurements {
 	 */
 	private final SortedMap<String, Supplier<Evidence>> files;
 
-	private static final Supplier<Measurements> SHIPPED = SingletonSupplier.of(Measurements::list);
+	private final Collection<Supplier<Evidence>> switchovers;
 
-	private Measurements(SortedMap<String, Supplier<Evidence>> files) {
+	private static final Supplier<Measurements> SHIPPED = SingletonSupplier
+		.of(() -> new Measurements(list(BUNDLED), list(SWITCHOVERS).values()));
+
+	private Measurements(SortedMap<String, Supplier<Evidence>> files, Collection<Supplier<Evidence>> switchovers) {
 		this.files = files;
+		this.switchovers = switchovers;
 	}
 
 	/** Lists the evidence files that ship with the advisor. */
@@ -51,18 +64,18 @@ public final class Measurements {
 		return SHIPPED.get();
 	}
 
-	private static Measurements list() {
+	private static SortedMap<String, Supplier<Evidence>> list(String pattern) {
 		try {
 			SortedMap<String, Supplier<Evidence>> files = new TreeMap<>();
 			// Spring can list folders in nested jars.
-			for (Resource file : new PathMatchingResourcePatternResolver().getResources(BUNDLED)) {
+			for (Resource file : new PathMatchingResourcePatternResolver().getResources(pattern)) {
 				String name = String.valueOf(file.getFilename());
 				files.put(name, SingletonSupplier.of(() -> read(name, file)));
 			}
-			return new Measurements(files);
+			return files;
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read " + BUNDLED, ex);
+			throw new UncheckedIOException("Cannot read " + pattern, ex);
 		}
 	}
 
@@ -83,7 +96,7 @@ public final class Measurements {
 	public static Measurements of(Map<String, Evidence> files) {
 		SortedMap<String, Supplier<Evidence>> given = new TreeMap<>();
 		files.forEach((name, evidence) -> given.put(name, SingletonSupplier.of(named(name, evidence))));
-		return new Measurements(given);
+		return new Measurements(given, List.of());
 	}
 
 	private static Evidence named(String name, Evidence evidence) {
@@ -148,6 +161,31 @@ public final class Measurements {
 				.findFirst()
 				.or(() -> near.stream().flatMap((one) -> one.nearest(forecast, earlierFiles).stream()).findFirst())
 				.orElse(forecast))
+			.toList();
+	}
+
+	/** The outages of identical clusters, except those that only ended with a repair. */
+	public Map<Scenario, MeasuredOutage> outages(Shape shape, Timers timers) {
+		Map<Scenario, MeasuredOutage> outages = new EnumMap<>(Scenario.class);
+		for (Recording recording : of(shape, timers)) {
+			Evidence latest = recording.evidence();
+			for (Evidence.Drill drill : latest.drills()) {
+				if (!drill.unbounded()) {
+					outages.computeIfAbsent(new DrillSummary(drill).scenario(),
+							(scenario) -> MeasuredOutage.of(scenario, latest, replacedBy(latest, scenario)));
+				}
+			}
+		}
+		return outages;
+	}
+
+	private List<Evidence> replacedBy(Evidence latest, Scenario scenario) {
+		if (scenario != Scenario.SWITCHOVER) {
+			return List.of();
+		}
+		return this.switchovers.stream()
+			.map(Supplier::get)
+			.filter((one) -> one.isOfTheSameClusterAs(latest) && !latest.drills().containsAll(one.drills()))
 			.toList();
 	}
 

@@ -148,6 +148,7 @@ final class ManualChange {
 		steps.put("reverts", reverts);
 		steps.put("attempted-host", this.corrections.stream()
 			.anyMatch((one) -> !new SiteChange(this.change.then(), one.change.then()).added().isEmpty()));
+		steps.put("new-folder", !this.procedure.sameFolder());
 		steps.put("chain", true);
 		steps.put("old-dir", !this.procedure.sameFolder());
 		steps.put("pending", this.procedure.sameFolder());

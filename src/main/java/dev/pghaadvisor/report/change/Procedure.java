@@ -104,6 +104,7 @@ record Procedure(SiteChange change, SettingChanges settings, boolean sameFolder)
 	List<Message> byHand() {
 		ClusterPlan now = this.change.now();
 		Map<String, Boolean> steps = new LinkedHashMap<>();
+		steps.put("new-folder", !this.sameFolder);
 		steps.put("old-dir", !this.sameFolder || upgrades());
 		steps.put("before-join", beforeJoin());
 		steps.put("tls", addsTls());

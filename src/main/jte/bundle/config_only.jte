@@ -30,6 +30,9 @@ ${"\n"}PG HA Advisor ${dev.pghaadvisor.text.Release.NAME} generated these files.
 @template.bundle.unmet(cluster = cluster)
 @template.bundle.design_files(cluster = cluster)
 
+
+@template.bundle.who_connects(cluster = cluster)
+
 ## 1. Create the secrets
 
 @if(cluster.existingEtcd())

@@ -54,6 +54,8 @@
 **To move your database in,** install this cluster on new hosts, leave it empty and follow [IMPORT.md](IMPORT.md).
 
 @endif
+@template.bundle.who_connects(cluster = cluster)
+
 @template.bundle.unmet(cluster = cluster)
 @template.bundle.design_files(cluster = cluster)
 

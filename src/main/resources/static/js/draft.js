@@ -173,7 +173,8 @@
     adoptPage();
     watchPage();
   }
-  // The address also turns a posted page into one that reloads without a warning.
+  // The address also turns a posted page into one that reloads without a warning. WebKit
+  // repeats the post there instead, so the server ignores the query.
   mark(page?.dataset.address);
   addEventListener('hashchange', () => mark());
   handOn();

@@ -50,8 +50,13 @@ public record ClientSubnets(Inventory inventory, @Nullable Balancer balancer) {
 				this.inventory.databaseRoles().stream().flatMap((role) -> of(role).stream()).toList());
 	}
 
+	/** Returns whether connections can come from the load balancer's own addresses. */
+	public boolean areProxied() {
+		return this.balancer != null && this.balancer.between();
+	}
+
 	private List<Cidr> throughBalancer(List<Cidr> clients) {
-		return union(clients, (this.balancer != null && this.balancer.between()) ? ofBalancer() : List.of());
+		return union(clients, areProxied() ? ofBalancer() : List.of());
 	}
 
 	private List<Cidr> ofBalancer() {

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.inventory.BalancerSubnets;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
@@ -137,6 +138,9 @@ public final class Continuation {
 		if (request.answers().containsKey(Derive.KEY) || request.version() == RequestVersion.TWO) {
 			inventory.putAll(Hardware.of(running.inventory()).into(inventory));
 			chosen.add(InventoryFields.PROBE_INTERVAL_SECONDS);
+		}
+		if (request.version() == RequestVersion.TWO && BalancerSubnets.includeTheHosts(running.inventory())) {
+			chosen.add(InventoryFields.BALANCER_CIDRS);
 		}
 		int used = running.hosts().size();
 		if (inventory.get(HOSTS) instanceof List<?> hosts

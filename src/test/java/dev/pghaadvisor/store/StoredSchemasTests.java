@@ -100,6 +100,12 @@ class StoredSchemasTests {
 	}
 
 	@Test
+	void schemaNineteenShowsTheFailuresThatNeedAPerson() {
+		assertThat(new String(this.writer.html(stored("19").view()), StandardCharsets.UTF_8))
+			.containsSubsequence("You switch over", "(measured)", "Someone must act if", "the time to find help");
+	}
+
+	@Test
 	void aVerdictThatStoresNoOtherStatusKeepsItsOwn() {
 		String json = fixture("schema-16.json").replaceFirst("\"status\": ?\"met\"", "\"status\":\"consequence\"");
 		ReportView view = JsonMapper.shared().readValue(json, ReportView.class);

@@ -137,9 +137,22 @@ class ReadingIT extends BrowserTest {
 		page.navigate("/advice/hosts?derive=all");
 
 		assertThat(page.locator("[aria-required]:visible")).hasCount(5);
-		page.locator("[aria-required]:visible, .take > button")
+		page.locator("[aria-required]:visible, #applicationCidrs, .take > button")
 			.all()
 			.forEach((one) -> assertThat(one).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1)));
+	}
+
+	@Test
+	void aPhoneShowsTheButtonOfShare() {
+		Page page = open(phone());
+		page.navigate("/advice?derive=all");
+		page.click("#share");
+		assertThat(page.locator("#sharing > .card").evaluate("card => card.scrollHeight - card.clientHeight"))
+			.isEqualTo(0);
+		page.navigate("/advice/hosts?derive=all");
+		page.fill("#hosts-0-address", "10.8.0.11");
+		page.click("#share");
+		assertThat(page.locator("#create")).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
 	}
 
 	@Test

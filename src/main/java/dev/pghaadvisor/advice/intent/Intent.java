@@ -77,8 +77,12 @@ public record Intent(Answers answers, AskedLayout layout, Map<String, Object> fi
 
 	/** A request without a version still means eth0, as does a running cluster's. */
 	public boolean detectsInterface() {
-		return this.answers.version() == RequestVersion.TWO && !Built.isIn(this.fields)
-				&& !states(InventoryFields.INTERFACE);
+		return isCertainlyNew() && !states(InventoryFields.INTERFACE);
+	}
+
+	/** The hosts of a request without a version might already run a cluster. */
+	public boolean isCertainlyNew() {
+		return this.answers.version() == RequestVersion.TWO && !Built.isIn(this.fields);
 	}
 
 	/** Returns whether the inventory has a value for a field. */

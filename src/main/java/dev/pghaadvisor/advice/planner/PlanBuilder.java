@@ -13,11 +13,13 @@ import dev.pghaadvisor.plan.BrokenInvariantException;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.inventory.BalancerSubnets;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.network.InterfaceName;
+import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.AnswerSource;
@@ -93,8 +95,16 @@ public record PlanBuilder(Intent intent, Layout layout) {
 		}
 		Inventory inventory = Inventory.parse(shape(), this.intent.suggestsHardware()
 				? Components.hardware(this.layout.advice(), StatedSize.in(fields)).into(fields) : fields);
+		if (this.intent.isCertainlyNew() && balancerOpensConnections()) {
+			inventory = BalancerSubnets.assume(shape(), inventory, fields);
+		}
 		return (this.intent.isOpen() && !this.intent.states(InventoryFields.PROBE_INTERVAL_SECONDS))
 				? Probes.suggest(shape(), inventory) : inventory;
+	}
+
+	private boolean balancerOpensConnections() {
+		return shape().entry().balanced()
+				&& this.layout.advice().settings().value(Balancer.CHOICE).orElse(Balancer.OTHER).between();
 	}
 
 	/**

@@ -4,8 +4,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import dev.pghaadvisor.plan.settings.ImportMethod;
+import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Typed;
+import dev.pghaadvisor.rules.Settings;
 
 /**
  * A role that an import brings along. The files let it connect, and leave its password
@@ -20,6 +23,11 @@ public record ImportedRole(SqlName name, List<String> databases) {
 			throw new IllegalArgumentException(Shown.of(name.value()) + " has no database");
 		}
 		databases = List.copyOf(databases);
+	}
+
+	/** Returns whether the files can import the user's database. */
+	public static boolean isAsked(Settings settings) {
+		return settings.value(ImportMethod.CHOICE) != ImportMethod.NONE && Platform.of(settings).installed();
 	}
 
 	static List<ImportedRole> read(InventoryReader reader, InventoryField<List<ImportedRole>> field) {

@@ -23,7 +23,6 @@ import dev.pghaadvisor.plan.network.SshAddress;
 import dev.pghaadvisor.plan.network.SshUser;
 import dev.pghaadvisor.plan.network.Transport;
 import dev.pghaadvisor.plan.network.Vip;
-import dev.pghaadvisor.plan.settings.ImportMethod;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
@@ -57,7 +56,7 @@ public final class InventoryFields {
 	private static final BiPredicate<Settings, Set<Role>> KEEPALIVED = (settings, roles) -> roles
 		.contains(Role.KEEPALIVED);
 
-	private static final int MAX_CIDRS = 64;
+	static final int MAX_CIDRS = 64;
 
 	private static final int MAX_PORT = 65_535;
 
@@ -87,19 +86,20 @@ public final class InventoryFields {
 
 	public static final InventoryField<List<Cidr>> APPLICATION_CIDRS = ofCluster("applicationCidrs",
 			cidrs("The application subnets", 1), List.of(EXAMPLE_NETWORK))
-		.in(Group.NETWORK, "Application subnets",
-				"Comma-separated subnets allowed to connect (default: the hosts' subnets).")
+		.in(Group.NETWORK, "Application subnets", Messages.text("field.application-subnets"))
 		.described("Subnets allowed to connect (default: the hosts' subnets)")
 		.derived()
 		.readBy(InventoryReader::readApplicationCidrs);
 
 	public static final InventoryField<SqlName> DATABASE = ofCluster("database",
 			FieldType.name(SqlName::new, SqlName.VALID, "_"), new SqlName("app"))
-		.in(Group.CLUSTER, "Database", "Created on first startup.");
+		.in(Group.CLUSTER, "Database", (inventory, settings) -> ImportedRole.isAsked(settings)
+				? Messages.text("field.extra-database") : "Created on first startup.");
 
 	public static final InventoryField<SqlName> APPLICATION_USER = ofCluster("applicationUser",
 			FieldType.name(SqlName::new, SqlName.VALID, "_"), new SqlName("app"))
-		.in(Group.CLUSTER, "Application user", "The database owner (prepare.sh generates the password).");
+		.in(Group.CLUSTER, "Application user", (inventory, settings) -> ImportedRole.isAsked(settings)
+				? Messages.text("field.extra-user") : "The database owner (prepare.sh generates the password).");
 
 	public static final InventoryField<List<DatabaseRole>> DATABASE_ROLES = ofCluster(DatabaseRolesReader.FIELD,
 			DatabaseRolesReader.TYPE, List.of())
@@ -129,8 +129,7 @@ public final class InventoryFields {
 		.described(
 				"Roles that import.yml brings along, each with its databases. They can connect from the application subnets, and keep their passwords.",
 				List.of("shop shop"))
-		.askedIf((settings, roles) -> settings.value(ImportMethod.CHOICE) != ImportMethod.NONE
-				&& Platform.of(settings).installed())
+		.askedIf((settings, roles) -> ImportedRole.isAsked(settings))
 		.inLines()
 		.readBy(ImportedRole::read);
 
@@ -189,10 +188,13 @@ public final class InventoryFields {
 			cidrs("The load balancer subnets", 0), Probes.USUAL.networks())
 		.in(Group.MAIN, "Load balancer subnets",
 				(inventory, settings) -> Probes.hint(settings.value(Balancer.CHOICE).orElse(Balancer.OTHER)))
-		.described("With a load balancer, the subnets that can probe the hosts (default: the application subnets). On "
-				+ "AWS, enter the load balancer's subnets. Omit this field for Azure (168.63.129.16/32) and "
-				+ "Google Cloud (35.191.0.0/16, 130.211.0.0/22), whose ranges are built in. For any other load "
-				+ "balancer, enter its addresses.", List.of("192.0.2.40/32"))
+		.described(
+				"With a load balancer, the subnets that its probes and connections come from (default: the application "
+						+ "subnets, and for a new cluster with version 2 also the hosts' subnets). On "
+						+ "AWS, enter the load balancer's subnets. Omit this field for Azure (168.63.129.16/32) and "
+						+ "Google Cloud (35.191.0.0/16, 130.211.0.0/22), whose ranges are built in. For any other load "
+						+ "balancer, enter its addresses.",
+				List.of("192.0.2.40/32"))
 		.existsIf(InventoryReader::isBalanced);
 
 	public static final InventoryField<List<DomainName>> NAMES = ofCluster("names",

@@ -70,6 +70,12 @@ final class InventoryReader {
 		return inventory;
 	}
 
+	/** The subnets of a valid inventory's hosts, with the prefixes that were typed. */
+	static List<Cidr> hostSubnets(Shape shape, Map<String, ?> json) {
+		InventoryReader reader = new InventoryReader(shape, "", json, Map.of(), new FieldErrors(), new HostSubnets());
+		return reader.subnetsOf(reader.get(InventoryFields.HOSTS));
+	}
+
 	/** Reads the host at the given position. */
 	HostEntry readHost(int index, Map<?, ?> host, HostSlot slot) {
 		InventoryReader reader = new InventoryReader(this.shape, "hosts[" + index + "].", host,

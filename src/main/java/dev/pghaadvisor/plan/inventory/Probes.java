@@ -9,6 +9,7 @@ import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.text.Messages;
 
 /**
  * The load balancer's health check settings.
@@ -45,16 +46,12 @@ public record Probes(int intervalSeconds, int threshold, List<Cidr> networks) {
 	 * provider's rule.
 	 */
 	static String hint(Balancer balancer) {
-		if (balancer == Balancer.OTHER) {
-			return "Comma-separated addresses that can probe the hosts, such as 192.0.2.40/32 (default: the "
-					+ "application subnets).";
+		if (balancer.between()) {
+			return Messages.text("field.balancer-subnets");
 		}
-		return (balancer == Balancer.AWS)
-				? "Comma-separated subnets that the load balancer sends probes from (default: the application "
-						+ "subnets)."
-				: "Leave this empty. Probes from "
-						+ balancer.probeSources().stream().map(Cidr::toString).collect(Collectors.joining(" and "))
-						+ " are always allowed.";
+		return "Leave this empty. Probes from "
+				+ balancer.probeSources().stream().map(Cidr::toString).collect(Collectors.joining(" and "))
+				+ " are always allowed.";
 	}
 
 	/** Lets the user's own load balancer probe every second, as HAProxy does. */

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
@@ -110,7 +111,7 @@ public record HostTable(MultiValueMap<String, String> fields, List<String> notes
 
 	private static HostTable ofRows(MultiValueMap<String, String> typed, ClusterPlan advised,
 			Function<Map<String, Object>, @Nullable ClusterPlan> planner) {
-		HostSheet shown = HostSheet.read(typed);
+		HostSheet shown = new KeptChoice(HostSheet.read(typed)).amongFirst(advised.shape().nodes().databases());
 		HostSheet sheet = new UnusedHosts(shown).fittedTo(advised);
 		List<String> notes = new ArrayList<>();
 		List<InputError> questions = new ArrayList<>();
@@ -137,7 +138,11 @@ public record HostTable(MultiValueMap<String, String> fields, List<String> notes
 					.edited(button)
 					.withBackupRow(!sheet.second().rows().isEmpty() && advised.shape().addOns().backupHost()));
 		new KeptChoice(sheet).follow(shown.first());
-		return new HostTable(new SheetFields(sheet).fields(), notes, questions, unseen, sheet);
+		MultiValueMap<String, String> fields = new SheetFields(sheet).fields();
+		if (!Built.isIn(fields)) {
+			ImportedNames.makeRoom(fields, advised.inventory());
+		}
+		return new HostTable(fields, notes, questions, unseen, sheet);
 	}
 
 	/** The rows that must be completed before a report is created. */

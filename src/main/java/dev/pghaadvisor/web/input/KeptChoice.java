@@ -61,7 +61,7 @@ public record KeptChoice(HostSheet sheet) {
 	 * @param submitted the rows before the paste or the button took effect
 	 */
 	void follow(SiteRows submitted) {
-		int row = List.of(this.sheet.text(SHOWN).split(",")).indexOf(this.sheet.text(FIELD));
+		int row = shownRow();
 		this.sheet.typed().remove(SHOWN);
 		if (this.sheet.text(FIELD).isBlank() || row < 0 || row >= submitted.rows().size()) {
 			return;
@@ -76,6 +76,30 @@ public record KeptChoice(HostSheet sheet) {
 		rows().filter((one) -> address.isEmpty() ? one == position : address(one).equals(address))
 			.findFirst()
 			.ifPresent((one) -> this.sheet.typed().set(FIELD, name(one)));
+	}
+
+	/**
+	 * Moves the existing server up if it would lose its job, because a smaller cluster
+	 * keeps the first database hosts.
+	 * @param databases the number of database hosts that the answers call for
+	 */
+	HostSheet amongFirst(int databases) {
+		SiteRows site = this.sheet.first();
+		int from = this.sheet.typed().containsKey(SHOWN) ? shownRow() : chosenRow();
+		if (from < databases || from >= site.rows().size() || !site.isSuggested() || Built.isIn(this.sheet.typed())) {
+			return this.sheet;
+		}
+		int to = databases - 1;
+		KeptChoice moved = new KeptChoice(
+				new HostSheet(this.sheet.typed(), site.swapping(from, to), this.sheet.second()));
+		this.sheet.typed().set(FIELD, moved.name(to));
+		this.sheet.typed().set(SHOWN, moved.names());
+		return moved.sheet;
+	}
+
+	/** The chosen row on the submitted page, or -1. */
+	private int shownRow() {
+		return List.of(this.sheet.text(SHOWN).split(",")).indexOf(this.sheet.text(FIELD));
 	}
 
 	private IntStream rows() {

@@ -60,7 +60,7 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 			.allMatch((row) -> row.values().keySet().stream().filter(row::has).allMatch(StatedRoles.FIELD::equals));
 	}
 
-	boolean isSuggested() {
+	public boolean isSuggested() {
 		return members().isEmpty() || layout().equals(this.suggested);
 	}
 
@@ -98,6 +98,14 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 			laid.add(host.orElse(HostRow.empty(wanted)).with(wanted));
 		}
 		return new SiteRows(this.prefix, withMembers(laid).rows, with(laid).layout());
+	}
+
+	/** Lets two machines change places, while each row keeps its roles. */
+	SiteRows swapping(int one, int other) {
+		List<HostRow> swapped = new ArrayList<>(this.rows);
+		swapped.set(one, this.rows.get(other).with(this.rows.get(one).roles()));
+		swapped.set(other, this.rows.get(one).with(this.rows.get(other).roles()));
+		return with(swapped);
 	}
 
 	private static Optional<Role> job(Set<Role> roles) {

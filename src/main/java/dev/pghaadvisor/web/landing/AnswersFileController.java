@@ -40,7 +40,8 @@ class AnswersFileController {
 		this.page = page;
 	}
 
-	@PostMapping(path = "/advice", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
+	// WebKit repeats the upload at the address of step three when the user reloads it.
+	@PostMapping(path = { "/advice", "/advice/hosts" }, consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
 	String load(@RequestParam("file") MultipartFile file, Model model, HttpServletResponse response)
 			throws IOException {
 		ClusterRequest saved;

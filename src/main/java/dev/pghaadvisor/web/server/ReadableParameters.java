@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import jakarta.servlet.FilterChain;
@@ -30,6 +31,13 @@ class ReadableParameters extends OncePerRequestFilter {
 
 	private static final int LARGEST_FORM = 64 * 1024;
 
+	/**
+	 * On these pages, draft.js puts the answers into the address. When WebKit reloads
+	 * one, it repeats the post at that address.
+	 */
+	private static final Set<String> DRAFT_PAGES = Set.of("/advisor", "/advice", "/advice/hosts", "/advice/details",
+			"/advice/demo");
+
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
@@ -49,8 +57,11 @@ class ReadableParameters extends OncePerRequestFilter {
 			return;
 		}
 		if (request.getMethod().equals("POST") && request.getQueryString() != null && !hasOnlyApiOptions(request)) {
-			response.sendError(HttpServletResponse.SC_BAD_REQUEST);
-			return;
+			if (!DRAFT_PAGES.contains(request.getRequestURI())) {
+				response.sendError(HttpServletResponse.SC_BAD_REQUEST);
+				return;
+			}
+			readable = new WithoutQuery(readable);
 		}
 		chain.doFilter(readable, response);
 	}

@@ -67,6 +67,9 @@ final class FormReader {
 		String example = REQUIRED.getOrDefault(name, (field == InventoryFields.BACKUP_HOST_NAME) ? "backup1" : "");
 		String fallback = (field.isDerived() || !example.isEmpty()) ? "" : this.values.getOrDefault(name, "");
 		String value = Objects.toString(this.typed.getFirst(name), "");
+		if (field == InventoryFields.BALANCER_CIDRS && this.plan.subnets().areProxied()) {
+			return field(name, field, value, "192.0.2.0/24");
+		}
 		// As a value, our suggestion would come back as the user's choice.
 		return field(name, field, value, value.isBlank() ? example + fallback : example);
 	}
@@ -74,6 +77,7 @@ final class FormReader {
 	FormField field(String name, InventoryField<?> field, String value, String sample) {
 		boolean required = REQUIRED.containsKey(name) || field == InventoryFields.HOST_ADDRESS
 				|| field == InventoryFields.KEPT_HOST
+				|| field == InventoryFields.BALANCER_CIDRS && this.plan.subnets().areProxied()
 				|| field == InventoryFields.ETCD_ENDPOINTS && this.plan.shape().hasExistingEtcd();
 		boolean missing = required && value.isBlank();
 		String error = take(name).stream()

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.ImportedRole;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
@@ -56,11 +57,10 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 			"SCHEDULE");
 
 	/** The sections that a field's name decides, instead of its group. */
-	private static final Map<String, String> SECTIONS = Map.of("applicationCidrs", "APPLICATIONS",
-			"vip|databaseMemoryGb", "VIP", "standbyVip", "STANDBY_VIP", "standbyHosts", "STANDBY_LINES",
-			"backupHost(Name|Address)", "BACKUP_HOST", "backupHostSsh.*", "BACKUP_SSH", "s3.*", "S3",
-			"backup(Time|Retention|Link).*", "SCHEDULE", "cluster|database|applicationUser", "NAMES", "interface",
-			"NETWORK");
+	private static final Map<String, String> SECTIONS = Map.of("vip|applicationCidrs", "ACCESS", "databaseMemoryGb",
+			"HARDWARE", "standbyVip", "STANDBY_VIP", "standbyHosts", "STANDBY_LINES", "backupHost(Name|Address)",
+			"BACKUP_HOST", "backupHostSsh.*", "BACKUP_SSH", "s3.*", "S3", "backup(Time|Retention|Link).*", "SCHEDULE",
+			"cluster|database|applicationUser", "NAMES", "interface", "NETWORK");
 
 	static InventoryForm of(ClusterPlan plan, HostSheet sheet, List<InputError> errors, Predicate<InputError> urgent) {
 		MultiValueMap<String, String> typed = sheet.typed();
@@ -149,7 +149,15 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		}
 		// A name must match the hosts, so it stays in view.
 		if (field == InventoryFields.INTERFACE && !plan.inventory().networkInterface().isAuto()) {
-			return "VIP";
+			return "HARDWARE";
+		}
+		if (field == InventoryFields.BALANCER_CIDRS) {
+			return plan.subnets().areProxied() ? "ACCESS" : "NETWORK";
+		}
+		// An import brings the real names, so these two are extras.
+		if ((field == InventoryFields.DATABASE || field == InventoryFields.APPLICATION_USER)
+				&& ImportedRole.isAsked(plan.advice().settings())) {
+			return "CLUSTER";
 		}
 		return SECTIONS.entrySet()
 			.stream()
@@ -197,6 +205,14 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	public Map<String, List<HostFields>> bySite() {
 		return this.hosts.stream()
 			.collect(Collectors.groupingBy(HostFields::site, LinkedHashMap::new, Collectors.toList()));
+	}
+
+	/**
+	 * A row's label explains a suggested layout, so only the user's own roles are listed
+	 * beside it.
+	 */
+	public boolean hasOwnRoles() {
+		return !this.sheet.first().isSuggested() || !this.sheet.second().isSuggested();
 	}
 
 	public KeptChoice kept() {

@@ -3,6 +3,7 @@ package dev.pghaadvisor.web.wizard;
 import java.util.List;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Option;
@@ -33,9 +34,14 @@ record QuestionView(Prompt prompt, GivenAnswers given) {
 		return given.answers().questionnaire().prompts().stream().map((prompt) -> new QuestionView(prompt, given));
 	}
 
-	/** The short wizard, whose step is empty, leaves some questions to the hosts form. */
-	boolean isShown(String step) {
-		return !step.isEmpty() || !this.prompt.isAt(Prompt.Place.HOSTS);
+	/**
+	 * The short wizard, whose step is empty, leaves some questions to the hosts form, and
+	 * replaces the ranges of sizes with one field.
+	 */
+	public boolean isShown(String step) {
+		boolean sizeField = this.prompt.isAt(Prompt.Place.FIRST)
+				&& this.prompt.question().equals(DatabaseSize.CHOICE.id());
+		return !step.isEmpty() || !(this.prompt.isAt(Prompt.Place.HOSTS) || sizeField);
 	}
 
 	/** Returns whether an update can leave this question as other answers drew it. */

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.plan.inventory.StatedSize;
+import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Questionnaire;
@@ -161,6 +162,7 @@ class QuestionsController {
 	private Resume fill(Draft draft, String step, Model model) {
 		Resume resume = new Resume(ROUTE, link(draft.given(), step, draft.assumptions()), draft);
 		this.page.fill(resume, Recommendation::withoutAlternatives, model);
+		model.addAttribute("assumedGb", draft.recommendation().advice().answers().get(DatabaseSize.CHOICE).gigabytes());
 		return resume;
 	}
 

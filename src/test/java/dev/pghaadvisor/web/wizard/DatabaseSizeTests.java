@@ -69,7 +69,7 @@ class DatabaseSizeTests {
 
 	@Test
 	void aLabsPagesSuggestTheSmallestSizeAndNoInstaller() {
-		assertThat(this.mvc.get().uri("/advisor?criticality=lab&derive=all")).bodyText()
+		assertThat(this.mvc.get().uri("/advisor?step=all&criticality=lab&derive=all")).bodyText()
 			.contains("Suggested: Under 50");
 		assertThat(this.mvc.get().uri("/advice?criticality=lab&derive=all")).bodyText()
 			.contains("130\u00a0GB for data", "follow its README")
@@ -85,6 +85,22 @@ class DatabaseSizeTests {
 	void aWrongSizeStaysInItsFieldAndTheNoticeSaysWhatToEnter() {
 		assertThat(this.mvc.get().uri("/advisor?derive=all&databaseSizeGb=huge")).bodyText()
 			.contains("value=\"huge\"", "is not a number", "such as 200 or 5 TB");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "derive=all, 500", "derive=all&criticality=lab, 50", "criticality=lab, 500", "workload=large, 1000" })
+	void theSizeIsOneFieldWhoseHintHasTheAssumedSize(String query, int gigabytes) {
+		assertThat(this.mvc.get().uri("/advisor?" + query)).bodyText()
+			.containsPattern("leave it empty, we plan for " + gigabytes + "\\hGB")
+			.doesNotContain("id=\"workload-large\"");
+		assertThat(this.mvc.get().uri("/advice?" + query)).bodyText()
+			.containsPattern("We assumed " + gigabytes + "\\hGB");
+	}
+
+	@Test
+	void aLinksRangeStaysInTheForm() {
+		assertThat(this.mvc.get().uri("/advisor?workload=large")).bodyText()
+			.contains("type=\"hidden\" name=\"workload\" value=\"large\"");
 	}
 
 }

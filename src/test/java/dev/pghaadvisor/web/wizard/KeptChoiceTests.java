@@ -60,6 +60,23 @@ class KeptChoiceTests {
 			.containsExactlyElementsOf(Stream.ofNullable(chosen).toList());
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "db3, db3", "'', pg2" })
+	void theServerStaysADatabaseHostInASmallerCluster(String typedName, String name) throws IOException {
+		Map<String, String> files = files("&keptHost=pg3&hosts=two-and-witness&hosts[2].name=" + typedName
+				+ "&hostsSuggested=postgresql+etcd postgresql+etcd postgresql+etcd");
+		assertThat(files.get("README.md")).contains(name + " is your existing server")
+			.containsIgnoringCase("| " + name + " | 10.8.0.13 | postgresql");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "shop, shop", "'', app" })
+	void aMovedDatabaseKeepsItsRealNames(String typed, String real) throws IOException {
+		assertThat(files("&existing-data=managed&database=%1$s&applicationUser=%1$s&importedRoles=%2$s %2$s"
+			.formatted(typed, real)).get("answers.yaml"))
+			.contains("database: pgha", "applicationUser: pgha", real + " " + real);
+	}
+
 	@Test
 	void theOrderFollowsTheChoiceWhileTheFormIsIncomplete() {
 		assertThat(post("/advice", "&keptHost=pg2&vip=")).bodyText().contains("In total: 2 machines");

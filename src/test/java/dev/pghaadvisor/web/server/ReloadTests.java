@@ -1,0 +1,41 @@
+package dev.pghaadvisor.web.server;
+
+import java.io.IOException;
+import java.util.regex.Pattern;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * WebKit reloads a posted page by repeating the post at the address that draft.js gave
+ * it.
+ */
+@ServerTest
+class ReloadTests {
+
+	@LocalServerPort
+	private int port;
+
+	@ParameterizedTest
+	@ValueSource(strings = { "/advisor", "/advice", "/advice/hosts", "/advice/details", "/advice/demo" })
+	void aRepeatedPostKeepsItsBodyAndIgnoresItsQuery(String route) throws IOException {
+		String page = Wire.get(this.port, "/advice?derive=all", "Accept: text/html", "127.0.0.71");
+		String body = "derive=all&cluster=typed&_csrf=" + first("name=\"_csrf\" value=\"([^\"]+)", page);
+		String headers = "Cookie: " + first("Set-Cookie: (\\S*XSRF[^;]+)", page)
+				+ "\r\nContent-Type: application/x-www-form-urlencoded\r\nContent-Length: " + body.length();
+		assertThat(Wire.send(this.port, "POST", route + "?derive=all&cluster=fromurl&database=fromurl", headers, body,
+				"127.0.0.71"))
+			.startsWith("HTTP/1.1 200")
+			.contains("cluster=typed")
+			.doesNotContain("fromurl");
+	}
+
+	private static String first(String pattern, String text) {
+		return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1);
+	}
+
+}

@@ -302,7 +302,7 @@
 - id: two-losses-and-drivers
   title: Surviving two database host failures with multi-host drivers
   told: One host could fail while another is down for maintenance. All our drivers accept a list of hosts.
-  answers: { criticality: revenue, replication: strict, host-failures: two, drivers: multi-host, team: dba-on-call }
+  answers: { criticality: business, replication: strict, host-failures: two, drivers: multi-host, team: dba-on-call }
   expected: { footprint: simple-4w, entry: multi-host }
   says: [unknown-hardware-may-be-shared]
   because: Surviving two failures in strict mode requires four database hosts and five etcd members, but not HAProxy.
@@ -371,7 +371,7 @@
   title: Zero data loss across three sites
   told: We have three data centres less than 5 ms apart, and our drivers accept a list of hosts.
   answers: { criticality: mission-critical, availability: "99.99", rpo: zero, sites: three, network: routed, drivers: multi-host, team: dba-on-call, failure-domains: separate }
-  expected: { footprint: simple-3, entry: multi-host }
+  expected: { footprint: full-3, entry: multi-host }
   says: [hosts-spread-over-sites, synchronous-commits-wait, commits-cross-sites]
   because: Each site has one host, and a replica at another site confirms each commit. The cluster survives the failure of any one site.
 - id: reads-over-three-sites

@@ -31,7 +31,7 @@ ${"\n"}PG HA Advisor ${dev.pghaadvisor.text.Release.NAME} generated these files.
 @template.bundle.design_files(cluster = cluster)
 
 
-@template.bundle.who_connects(cluster = cluster)
+@template.bundle.who_connects(cluster = cluster)${"\n"}
 
 ## 1. Create the secrets
 

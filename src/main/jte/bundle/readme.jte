@@ -54,8 +54,6 @@
 **To move your database in,** install this cluster on new hosts, leave it empty and follow [IMPORT.md](IMPORT.md).
 
 @endif
-@template.bundle.who_connects(cluster = cluster)
-
 @template.bundle.unmet(cluster = cluster)
 @template.bundle.design_files(cluster = cluster)
 
@@ -93,7 +91,7 @@ Check the cluster (about 1 minute). Every host must show `unreachable=0` and `fa
 
     ansible-playbook verify.yml
 
-Copy only `secrets/application`${cluster.tls() ? " and `secrets/ca.crt`" : ""} to an application server, then connect from there (1 second).${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? " Replace `BALANCER` with the load balancer's address." : ""} On the leader, the query returns `f`.
+@template.bundle.who_connects(cluster = cluster)${" "}Copy only `secrets/application`${cluster.tls() ? " and `secrets/ca.crt`" : ""} to an application server, then connect from there (1 second).${cluster.plan().balancer() != null && cluster.entryPoint().unnamed() ? " Replace `BALANCER` with the load balancer's address." : ""} On the leader, the query returns `f`.
 
     PGPASSWORD=$(cat secrets/application) psql "${cluster.entryPoint().libpqHosts()} dbname=${cluster.database()} user=${cluster.applicationUser()} connect_timeout=${cluster.entryPoint().connectSeconds()} target_session_attrs=read-write${cluster.entryPoint().libpqTls()}" -c "SELECT pg_is_in_recovery()"
 

@@ -210,6 +210,14 @@ final class Remedies {
 				change.put(lever.getKey(), options.next());
 			}
 		}
+		// Releasing a cheap lever can make a dearer one unnecessary after all.
+		for (Map.Entry<String, List<String>> lever : dearestFirst) {
+			Map<String, String> fewer = new HashMap<>(change);
+			if (fewer.size() > 1 && fewer.remove(lever.getKey()) != null
+					&& trial(fewer, layout).filter(good.and(Trial::isSound)).isPresent()) {
+				change.remove(lever.getKey());
+			}
+		}
 		return trial(change, layout).filter(Trial::isSound).map((sound) -> change);
 	}
 

@@ -169,8 +169,10 @@ public final class Requirements {
 	private void availability() {
 		Availability year = this.cluster.availability();
 		if (year.budgetSeconds() > 0) {
-			add("availability", year.fits() ? Status.MET : Status.MISSED, "staffed", Double.valueOf(year.percent()),
-					Double.valueOf(year.target()));
+			boolean onlyCopy = this.shape.single() && this.cluster.serverLoss() == ServerLoss.EVERYTHING
+					&& this.cluster.typed().equals(TypedAssumptions.NONE);
+			add("availability", year.fits() ? Status.MET : Status.MISSED, onlyCopy ? "only-copy" : "staffed",
+					Double.valueOf(year.percent()), Double.valueOf(year.target()));
 		}
 	}
 

@@ -1,10 +1,13 @@
 package dev.pghaadvisor.bundle;
 
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.patroni.StrictMode;
+import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.DataLoss;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Restore;
@@ -45,11 +48,21 @@ class ReplicationModeTests {
 	}
 
 	@Test
+	void theReviewOfTheDefaultFilesHasTheBoundOfTheirReport() {
+		String files = Stream.of(CONFIG, HOST + "/etc/haproxy/haproxy.cfg", HOST + "/etc/keepalived/keepalived.conf")
+			.map((path) -> Sample.DEFAULT.bundle().file(path).text())
+			.collect(Collectors.joining("\n"));
+		assertThat(Reviews.of(files).outlook().leaderFailure().english())
+			.endsWith("up to " + Assessment.of(Sample.DEFAULT.plan()).outage().seconds() + " s");
+	}
+
+	@Test
 	void theReviewOnlySaysNoneForStrictModeWithTheCallback() {
 		String config = bundle("debian-13", "stop").file(CONFIG).text();
 		Review review = Reviews.of(config);
 		assertThat(review.answers()).containsEntry("replication", "quorum");
 		assertThat(review.outlook().dataLoss().english()).isEqualTo("none");
+
 		assertThat(review.outlook().quorumLoss().english()).contains("every other member");
 		assertThat(loss(config.replace(StrictMode.CALLBACK, "/bin/true"))).startsWith("usually none");
 		assertThat(loss(config.replace("strict: true", "strict: false"))).startsWith("usually none");

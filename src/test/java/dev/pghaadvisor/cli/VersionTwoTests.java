@@ -201,7 +201,7 @@ class VersionTwoTests {
 			.contains("Meets 5 of 6 requirements")
 			.doesNotContain("Both designs meet", "gives up");
 		assertThat(this.mvc.get().uri("/advice?version=2&team=none")).bodyText()
-			.contains("Meets 5 of 6 requirements", "Not met:")
+			.contains("Meets 5 of 6 requirements", "Missed:")
 			.doesNotContain("Both designs meet");
 		assertThat(this.mvc.get().uri("/advice?derive=all&availability=99.9&sites=one&preselected=sites"))
 			.hasRedirectedUrl("/advice?availability=99.9&derive=all");

@@ -23,7 +23,8 @@ class DecisionRecordTests {
 
 	@Test
 	void statesTheTradeOffAndListsCounterargumentsSeparately() {
-		assertThat(record(WRITER.view(Recommendations.simple()))).contains("so you run no proxy", "In return, a query");
+		assertThat(record(WRITER.view(Recommendations.simple()))).contains("so you run no proxy",
+				"In return, if the leader loses power");
 		Map<String, String> large = Recommendations
 			.answers("criticality=internal&failover-errors=tolerated&workload=large");
 		String record = record(WRITER.view(Recommendations.ADVISOR.consult(large, Map.of())));

@@ -104,7 +104,7 @@ class HeadlineTests {
 	void availabilityIsCoarseAndNamesWhatItExcludes() {
 		planned().map((one) -> tile(view(one), "Estimated availability")).forEach((tile) -> {
 			assertThat(tile.value()).matches("(\\d+([.]\\d)?|99[.]95|99[.]99|99[.]999)%");
-			assertThat(tile.wish()).contains("no site or network outage");
+			assertThat(tile.wish()).contains("without site or network outages");
 		});
 	}
 
@@ -208,7 +208,7 @@ class HeadlineTests {
 			Map<String, byte[]> documents = WRITER.documents(ADVISOR.consult(preset.answers(), Map.of()));
 			assertThat(new String(documents.get("report.md"), StandardCharsets.UTF_8))
 				.containsSubsequence("# High availability", "HAProxy\n", "A single server would stay down",
-						"    Applications", "## Why this design", "| You need | You get |", "## What to order",
+						"    Applications", "## What to order", "## Why this design", "| You need | You get |",
 						"## Main risks", "## With and without HAProxy", "## Next steps")
 				.doesNotContain("## Settings");
 			assertThat(new String(documents.get("report-details.md"), StandardCharsets.UTF_8))

@@ -32,9 +32,9 @@ class DraftIT extends BrowserTest {
 		Random random = new Random(seed * 7919L);
 		String subnet = "10." + random.nextInt(200) + ".0.";
 		String size = random.nextBoolean() ? "small" : "large";
-		List<Consumer<Page>> edits = new ArrayList<>(
-				List.of((page) -> answer(page, "workload-" + size), (page) -> typeHosts(page, subnet),
-						DraftIT::assumeFullDisks, DraftIT::takeTheSimpleDesign, DraftIT::startFromAReport));
+		List<Consumer<Page>> edits = new ArrayList<>(List.of(
+				(page) -> typeSize(page, size.equals("small") ? "20" : "900"), (page) -> typeHosts(page, subnet),
+				DraftIT::assumeFullDisks, DraftIT::takeTheSimpleDesign, DraftIT::startFromAReport));
 		Collections.shuffle(edits, random);
 		Page page = open(desktop().setJavaScriptEnabled(seed % 2 == 0));
 		page.onRequest((request) -> assertThat(request.url()).doesNotContain(subnet, "vm1"));
@@ -71,7 +71,7 @@ class DraftIT extends BrowserTest {
 		typeHosts(page, "10.8.0.");
 		startFromAReport(page);
 		answer(page, "criticality-business");
-		answer(page, "workload-large");
+		typeSize(page, "900");
 		assertThat(page.locator("#incomplete").textContent()).contains("shows examples");
 		typeHosts(page, "10.9.0.");
 		enterHosts(page);
@@ -100,6 +100,12 @@ class DraftIT extends BrowserTest {
 		page.getByText("1. Questions").click();
 		// No change event, because leaving the page would abort its live update.
 		page.locator("#" + option).evaluate("(radio) => { radio.checked = true; }");
+		page.getByText("Show the recommendation").click();
+	}
+
+	private static void typeSize(Page page, String gigabytes) {
+		page.getByText("1. Questions").click();
+		page.locator("#databaseSizeGb").evaluate("(field, size) => { field.value = size; }", gigabytes);
 		page.getByText("Show the recommendation").click();
 	}
 

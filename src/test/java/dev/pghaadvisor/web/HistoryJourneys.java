@@ -18,7 +18,7 @@ abstract class HistoryJourneys extends BrowserTest {
 
 	static final int SEED = Integer.getInteger("advisor.history.seed", 1);
 
-	private static final String SEVERAL_HOSTS = "[data-offer][value*='drivers=multi-host']";
+	private static final String SIMPLE_DESIGN = "[data-offer][value*='design=simple']";
 
 	private static final String HAPROXY = "hosts/vm1/etc/haproxy/haproxy.cfg";
 
@@ -68,7 +68,7 @@ abstract class HistoryJourneys extends BrowserTest {
 		Tab tab = newTab();
 		Journey journey = new Journey(tab, "10.6.0.");
 		tab.toStep(2);
-		tab.follow(SEVERAL_HOSTS);
+		tab.follow(SIMPLE_DESIGN);
 		tab.toStep(3);
 		journey.type("database", "shop");
 
@@ -79,7 +79,7 @@ abstract class HistoryJourneys extends BrowserTest {
 		assertThat(tab.zip("full")).containsKey("answers.yaml").doesNotContainKey(HAPROXY);
 
 		tab.go("history.back()");
-		tab.follow(SEVERAL_HOSTS);
+		tab.follow(SIMPLE_DESIGN);
 		tab.follow("#undo");
 		journey.check("after Undo");
 		assertThat(tab.zip("full")).containsKey(HAPROXY);
@@ -88,16 +88,16 @@ abstract class HistoryJourneys extends BrowserTest {
 	@Test
 	void backKeepsAnAnswerThatReplacedAnOffer() {
 		Tab tab = newTab();
+		String asynchronous = "[data-offer][value*='replication=by-need']";
 		tab.open("/advice?derive=all");
-		tab.follow(SEVERAL_HOSTS);
+		tab.follow(asynchronous);
 		tab.go("history.back()");
-		assertThat(tab.form()).doesNotContainKey("drivers");
-
-		tab.follow(SEVERAL_HOSTS);
+		assertThat(tab.form()).doesNotContainKey("replication");
+		tab.follow(asynchronous);
 		tab.toStep(1);
-		tab.click("#drivers-single-host");
+		tab.click("#replication-sync");
 		tab.go("history.go(-2)");
-		assertThat(tab.form()).containsEntry("drivers", "single-host");
+		assertThat(tab.form()).containsEntry("replication", "sync");
 	}
 
 	@Test
@@ -136,7 +136,7 @@ abstract class HistoryJourneys extends BrowserTest {
 		tab.follow("#create");
 		String report = tab.evaluate("location.pathname");
 		for (List<String> way : List.of(List.of("[data-topic=sla] th button"), List.of("#revise"),
-				List.of(SEVERAL_HOSTS, "#undo"))) {
+				List.of(SIMPLE_DESIGN, "#undo"))) {
 			tab.open("/advice?criticality=lab&derive=all");
 			tab.open(report);
 			way.forEach(tab::follow);

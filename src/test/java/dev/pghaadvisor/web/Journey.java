@@ -57,7 +57,7 @@ final class Journey {
 	void play(Move move, Random random) throws IOException {
 		switch (move) {
 			case ANSWER ->
-				answer("workload", "large".equals(this.expected.fields().get("workload")) ? "small" : "large");
+				answer("team", "dba-on-call".equals(this.expected.fields().get("team")) ? "generalist" : "dba-on-call");
 			case TYPE -> {
 				toStep(3);
 				type("databaseMemoryGb", String.valueOf(64 + random.nextInt(64)));

@@ -55,7 +55,7 @@ class PagesIT extends BrowserTest {
 		pages.put("replaced", at("/advisor?workload=huge&colour=blue"));
 		pages.put("advice-default", at("/advice").andThen(PagesIT::openDetails));
 		pages.put("offer-taken", at("/advice?derive=all").andThen((page) -> {
-			page.click("#either .fix");
+			page.click("#other-design .fix");
 			page.locator("#undo").waitFor();
 			page.click("#share");
 		}));

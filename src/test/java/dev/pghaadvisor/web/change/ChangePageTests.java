@@ -59,7 +59,7 @@ class ChangePageTests {
 		MvcTestResult created = post("create=yes&wanted=" + wanted);
 		assertThat(created).hasStatus(303);
 		assertThat(this.mvc.get().uri(created.getResponse().getHeader("Location"))).bodyText()
-			.contains("Move main to the full design", "prepare.sh --from OLD_DIR");
+			.contains("Move main to the full design", "prepare.sh --from OLD_DIR", "into a new folder");
 		assertThat(
 				this.mvc.post()
 					.uri("/api/v1/diff")

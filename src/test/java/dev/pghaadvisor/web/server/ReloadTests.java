@@ -2,6 +2,8 @@ package dev.pghaadvisor.web.server;
 
 import java.io.IOException;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,19 +25,24 @@ class ReloadTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "/advisor", "/advice", "/advice/hosts", "/advice/details", "/advice/demo" })
 	void aRepeatedPostKeepsItsBodyAndIgnoresItsQuery(String route) throws IOException {
-		String page = Wire.get(this.port, "/advice?derive=all", "Accept: text/html", "127.0.0.71");
-		String body = "derive=all&cluster=typed&_csrf=" + first("name=\"_csrf\" value=\"([^\"]+)", page);
-		String headers = "Cookie: " + first("Set-Cookie: (\\S*XSRF[^;]+)", page)
+		String page = unchunked(Wire.get(this.port, "/advice?derive=all", "Accept: text/html", "127.0.0.71"));
+		String body = "derive=all&cluster=typed&_csrf="
+				+ all("name=\"_csrf\" value=\"([^\"]+)", page).findFirst().orElseThrow();
+		String headers = "Cookie: " + all("Set-Cookie: ([^;]+)", page).collect(Collectors.joining("; "))
 				+ "\r\nContent-Type: application/x-www-form-urlencoded\r\nContent-Length: " + body.length();
-		assertThat(Wire.send(this.port, "POST", route + "?derive=all&cluster=fromurl&database=fromurl", headers, body,
-				"127.0.0.71"))
+		assertThat(unchunked(Wire.send(this.port, "POST", route + "?derive=all&cluster=fromurl&database=fromurl",
+				headers, body, "127.0.0.71")))
 			.startsWith("HTTP/1.1 200")
 			.contains("cluster=typed")
 			.doesNotContain("fromurl");
 	}
 
-	private static String first(String pattern, String text) {
-		return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1);
+	private static Stream<String> all(String pattern, String text) {
+		return Pattern.compile(pattern).matcher(text).results().map((found) -> found.group(1));
+	}
+
+	private static String unchunked(String response) {
+		return response.replaceAll("\r\n\\p{XDigit}+\r\n", "");
 	}
 
 }

@@ -38,13 +38,13 @@ class AdvicePageTests {
 	void eachSuggestedChangeLinksToItsAdviceAndEachReasonToItsRule() {
 		assertThat(this.mvc.get().uri("/advice?criticality=internal")).bodyText()
 			.containsPattern(
-					"value=\"/advice\\?[a-z=&;0-9.-]*criticality=internal[^\"]*\"[^>]*>Set up reads from replicas</button>");
+					"value=\"/advice\\?[a-z=&;0-9.-]*criticality=internal[^\"]*\"[^>]*>Use a synchronous replica</button>");
 		assertThat(this.mvc.get().uri("/advice/details?criticality=internal")).bodyText()
 			.contains("href=\"/rules?criticality=internal#internal-favours-simple\"");
 	}
 
 	@Test
-	void flagsASuggestedChangeThatMissesARequirement() {
+	void aConditionForTheOtherDesignHasNoPrice() {
 		String address = "/advice?availability=99.99&read-scaling=now&rpo=zero&rto=45s";
 		assertThat(this.mvc.get().uri(address)).bodyText()
 			.contains("can list several hosts.</span>")
@@ -53,7 +53,8 @@ class AdvicePageTests {
 			.as("behind a load balancer, these answers still get HAProxy")
 			.doesNotContain("run a load balancer.");
 		assertThat(this.mvc.get().uri("/advice?criticality=internal&rto=60s")).bodyText()
-			.containsPattern("you read from replicas[.]</span>.*The requirement “Outage” isn&#39;t met");
+			.contains("you read from replicas.</span>")
+			.doesNotContainPattern("you read from replicas[.]</span>.*In return");
 	}
 
 	@Test
@@ -151,7 +152,7 @@ class AdvicePageTests {
 		assertThat(this.mvc.get().uri("/advice/hosts?network=aws")).bodyText()
 			.contains("name=\"cluster\"")
 			.contains("name=\"probeIntervalSeconds\"", "name=\"probeThreshold\"", "name=\"balancerCidrs\"",
-					"subnets that the load balancer sends probes from")
+					"Its connections and probes come from")
 			.doesNotContain("name=\"vip\"", "name=\"virtualRouterId\"");
 		assertThat(this.mvc.get().uri("/advice/hosts")).bodyText().doesNotContain("name=\"probe", "name=\"balancer");
 	}
@@ -202,9 +203,9 @@ class AdvicePageTests {
 	}
 
 	@Test
-	void aRecordingStandsBesideItsForecast() {
+	void aRecordingReplacesTheUsualTime() {
 		assertThat(this.mvc.get().uri("/advice?derive=all")).bodyText()
-			.containsPattern("A planned switchover</th>\\s*(<td>\\d+\u00a0s</td>\\s*){2}<td>\\d+[.]\\d");
+			.containsPattern("You switch over</th><td>\\d+–\\d+\\hs [(]measured[)]</td><td>\\d+\\hs</td>");
 		assertThat(this.mvc.get().uri("/advice/details?derive=all")).bodyText()
 			.doesNotContainPattern("(?i)pgBackRest [^<]*</li>(<li>[^<]*</li>)*<li>These runs had no pooler, backups");
 	}

@@ -49,7 +49,8 @@ class LiveWizardIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/advisor");
 		answer(page, "team-none");
-		assertThat(page.locator("#result")).containsText("Not met: Availability");
+		assertThat(page.locator("#result")).containsText("Missed: Availability");
+		assertThat(page.url()).doesNotContain("availability");
 		answer(page, "availability-99\\.9");
 		assertThat(page.locator("#result")).containsText("Missed: Availability");
 		assertThat(page.url()).endsWith("/advisor?availability=99.9&team=none&derive=all");
@@ -58,7 +59,7 @@ class LiveWizardIT extends BrowserTest {
 	@Test
 	void aTypedSizeSelectsItsRangeAndARangeClearsTheSize() {
 		Page page = open(desktop());
-		page.navigate("/advisor");
+		page.navigate("/advisor?step=all");
 		page.fill("#databaseSizeGb", "2 TB");
 		page.keyboard().press("Tab");
 		assertThat(page.locator("#workload-large")).isChecked();
@@ -66,6 +67,14 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(changed(page)).containsText("Over 500 GB");
 		answer(page, "workload-small");
 		assertThat(page.url()).contains("workload=small").doesNotContain("databaseSizeGb");
+	}
+
+	@Test
+	void theSizesHintFollowsTheAnswers() {
+		Page page = open(desktop());
+		page.navigate("/advisor");
+		answer(page, "criticality-lab");
+		assertThat(page.locator("#databaseSizeGb-means")).hasText("If you leave it empty, we plan for 50 GB.");
 	}
 
 	@Test

@@ -219,6 +219,8 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 			.stream()
 			.filter((one) -> one.effect() instanceof Effect.Warn warn && warn.harm() != Harm.NOTE)
 			.filter((one) -> !known.contains(one.rule()))
+			// Two rules can give the same warning.
+			.filter((one) -> this.now.warnings().stream().noneMatch((old) -> old.message().equals(one.message())))
 			.filter((one) -> !(unmet.contains("rto")
 					&& this.book.traits(one.rule()).denies().equals(Optional.of("rto"))))
 			.forEach((one) -> costs.add(cost(one)));

@@ -169,11 +169,23 @@ public final class Requirements {
 	private void availability() {
 		Availability year = this.cluster.availability();
 		if (year.budgetSeconds() > 0) {
-			boolean onlyCopy = this.shape.single() && this.cluster.serverLoss() == ServerLoss.EVERYTHING
-					&& this.cluster.typed().equals(TypedAssumptions.NONE);
-			add("availability", year.fits() ? Status.MET : Status.MISSED, onlyCopy ? "only-copy" : "staffed",
+
+			add("availability", year.fits() ? Status.MET : Status.MISSED, mainCauseOfDowntime(),
 					Double.valueOf(year.percent()), Double.valueOf(year.target()));
 		}
+	}
+
+	/**
+	 * Names no cause if the user has typed the assumptions, or already has the best team.
+	 */
+	private String mainCauseOfDowntime() {
+		if (!this.cluster.typed().equals(TypedAssumptions.NONE)) {
+			return "estimate";
+		}
+		if (this.shape.single() && this.cluster.serverLoss() == ServerLoss.EVERYTHING) {
+			return "only-copy";
+		}
+		return (this.answers.get(Team.CHOICE) == Team.DBA_ON_CALL) ? "estimate" : "staffed";
 	}
 
 	private void hostFailures() {

@@ -209,8 +209,8 @@ postgresql:
     ssl_cert_file: "/etc/pg-ha/tls/host.pem"
     # The key is in the same file as the certificate, so the two always match.
     ssl_key_file: "/etc/pg-ha/tls/host.pem"
-    # Commits and failovers depend on the standbys, so they must reconnect at once. With the default of 5 s, Patroni
-    # finds no standby after a restart of the leader.
+    # Commits and failovers depend on the replicas, so they must reconnect at once. With the default of 5 s, Patroni
+    # finds no replica after a restart of the leader.
     wal_retrieve_retry_interval: "500ms"
     # A quarter of PostgreSQL's RAM (12 GB minus 1024 MB for etcd).
     shared_buffers: "2816MB"

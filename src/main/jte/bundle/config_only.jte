@@ -43,7 +43,7 @@ ${"\n"}PG HA Advisor ${dev.pghaadvisor.text.Release.NAME} generated these files.
 Save the bucket's access key ID as `secrets/s3-key`, and its secret key as `secrets/s3-secret`.
 
 @endif
-Create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/`, and keep that folder private. Then copy the script and each host's folder to that host. `prepare.sh` works with LibreSSL, but no Mac has run it.
+Create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/`, and keep that folder private. Then copy the script and each host's folder to that host.
 
 On your machine:
 

@@ -73,7 +73,7 @@ Run the commands from this folder. ${cluster.hosts().stream().allMatch((host) ->
 @template.bundle.etcd_credentials(cluster = cluster)
 
 @endif
-Create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/` (a few seconds). Keep this folder private. The script works with LibreSSL, but no Mac has run it.
+Create the passwords${cluster.tls() ? " and certificates" : ""} in `secrets/` (a few seconds). Keep this folder private.
 
     sh prepare.sh
 

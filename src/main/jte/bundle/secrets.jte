@@ -16,19 +16,20 @@ If git already tracks secrets, `prepare.sh` prints the command that removes them
 
 ## If a host refuses
 
-Before it takes any file, each host compares the folder's secrets with its own.
+Installing the wrong passwords or CAs would lock the hosts out of their own cluster. Before it accepts any file, each host therefore compares the secrets in your folder with its own. It accepts a new secret only if its current one is recorded in `secrets/replaced/`. If a host refuses, none of its files have changed. Find your case below, and then repeat the installation.
 
-| cause | what to do |
-|---|---|
-| Another copy of the folder has changed a secret. | Move your `secrets/` out of this folder, copy the other one here, and run `sh prepare.sh`. |
-| You ran `sh prepare.sh` in a new zip. | Unpack it again, and run `sh prepare.sh --from OLD_DIR`. |
+- **Someone changed a secret from another copy of this folder.** Move your `secrets/` out of this folder, copy theirs here, and run `sh prepare.sh`.
+- **You ran `sh prepare.sh` in a newly unpacked zip,** which created new secrets. Unpack the zip again, and run `sh prepare.sh --from OLD_DIR` there. OLD_DIR is the folder from which the cluster was last installed.
 @if(ansible)
-| The host missed a password change. | Run `ansible-playbook rotate.yml` again. |
-| You want a new cluster on these hosts. | First [clean them up](OPERATIONS.md#clean-up-the-hosts). |
+- **The host missed a password change,** for example because it was down. Run `ansible-playbook rotate.yml` again.
+- **You want a new cluster on these hosts.** First [remove the old cluster from them](OPERATIONS.md#clean-up-the-hosts).
 @else
-| You have changed a password in PostgreSQL and in `secrets/` yourself. | Save the old one as a file in `secrets/replaced/`, and run `sh prepare.sh`. |
+- **You changed a password yourself, in PostgreSQL and in `secrets/`.** Save the old password as a file in `secrets/replaced/`, and run `sh prepare.sh`.
 @endif
-| No copy has the hosts' secrets${cluster.tls() ? ", or you took two steps in replacing the CAs without installing the first" : ""}. | [Recover them](#recover-lost-secrets). |
+@if(cluster.tls())
+- **You ran two steps of replacing the CAs without installing the first.** The hosts would reject each other's certificates, so [recover the installed secrets](#recover-lost-secrets) and start the replacement again.
+@endif
+- **No copy of the folder has the hosts' secrets.** [Recover them from the hosts](#recover-lost-secrets).
 
 ## Recover lost secrets
 

@@ -20,7 +20,7 @@ Then find your symptom below, or [replace a failed host](OPERATIONS.md#replace-a
 
 ## ${cluster.single() ? "Common causes" : "Ten common causes"}
 
-Unless stated otherwise, run the SQL on the leader. To open a session, run this command as root: `su postgres -c "psql -p 5432 ${cluster.database()}"`.${cluster.single() ? "" : " Problems 1, 3 to 7, 9 and 10 were reproduced on a three-host Debian 13 cluster, with one scenario each. Problem 2 wasn't reproduced. For problem 8, the full disk was reproduced, but the check and fix weren't tested."}
+Unless stated otherwise, run the SQL on the leader. To open a session, run this command as root: `su postgres -c "psql -p 5432 ${cluster.database()}"`.
 
 @if(!cluster.single())
 ### 1. After a switchover, writes fail with `cannot execute INSERT in a read-only transaction`

@@ -20,17 +20,23 @@ To avoid data loss, first try to recover the old leader. ${cluster.plan().synchr
 @template.patroni.commits_hang(patronictl = "hactl")
 
 Once the replicas stream again, run `site.yml` to return to strict mode.
+
+### Commits succeed although no replica is streaming
+
+When no replica is available, Patroni sets `synchronous_standby_names` to `*`, which matches any replication client. `pg_receivewal`, a logical subscriber or a standby site can then confirm commits. Writes continue, but none of those clients can take over in a failover, so bring a replica back as soon as you can. `verify.yml` reports this state${cluster.addOns().monitoring() ? ", and the alert `NoSynchronousStandby` fires" : ""}.
+
 @if(cluster.addOns().backedUp())
+### A replica logs `PANIC: could not open file`
 
-If the cluster had no leader for more than ${2 * cluster.plan().patroni().ttl()} s, a replica can stop once with `PANIC: could not open file "pg_wal/…"`. It restarts by itself, and commits wait until then.
+A replica can stop once with this message, for a file in `pg_wal`, after the cluster has had no leader for more than ${2 * cluster.plan().patroni().ttl()} s. You don't need to do anything. The replica restarts by itself, and commits wait until it is back.
+
 @endif
-
-While Patroni has no replica to name, any replication client can confirm commits. That includes `pg_receivewal`, a logical subscriber and a standby site. Writes then continue, but no replica can take over. `verify.yml` reports this${cluster.addOns().monitoring() ? ", and the alert `NoSynchronousStandby` fires" : ""}.
 @if(cluster.plan().synchronous().quorum())
+### A new cluster logs `contains errors` at each reload
 
-Until a new cluster has its first replica, Patroni 4.1.4 writes the invalid value `ANY None (*)`. PostgreSQL then logs `contains errors` at each reload, which stops once a replica joins.
+Until the first replica has joined, Patroni 4.1.4 sets `synchronous_standby_names` to the invalid value `ANY None (*)`. You don't need to do anything, because the message stops once a replica joins.
+
 @endif
-
 @endif
 @if(cluster.plan().synchronous().on())
 ### Commits that don't wait

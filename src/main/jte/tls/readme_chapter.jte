@@ -9,8 +9,7 @@ Run `prepare.sh` and `renew.yml` in the folder above. After each step, also run 
 
 Certificates are valid for as long as the CAs that sign them: ten years from the first `sh prepare.sh`. You don't need to renew them before then. Every host checks its certificates daily, and `pg-ha-certificates.service` starts failing 30 days before they expire. Have your monitoring report failed units. When this unit starts failing, [replace the CAs](#replace-the-cas).
 
-- Certificates from earlier releases expire after 13 months. To replace them, run `sh prepare.sh --from OLD_DIR` in a new bundle's folder, then `ansible-playbook site.yml`.
-- Apple's TLS library rejects certificates that are valid for more than 825 days. If clients use that library, supply your own CA.
+Apple's TLS library rejects certificates that are valid for more than 825 days. If clients use that library, supply your own CA.
 
 **Certificates signed by your own CA** expire after 13 months, and then the cluster stops working. Run `ansible-playbook renew.yml` once a year. The playbook renews certificates one host at a time, without closing sessions. If a host is down:
 

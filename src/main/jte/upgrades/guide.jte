@@ -63,8 +63,8 @@ ${cluster.single() ? "**The database is down while `pg_upgrade` copies the data.
 
 @endif
 1. Test your applications with the new version, and take a backup.
-2. Make sure that the hosts [use PGDG](#package-sources) and that your current folder contains `tasks/cancel.yml`. If that file is missing, regenerate the files for the running version and run `site.yml`. Keep that folder.
-3. Open `answers.yaml` in the advisor, change only the PostgreSQL version, and unpack the new bundle into a new folder. With the jar, edit a copy of that file, and run `bundle COPY --output NEW_DIR`. If your current folder is from release 2027.1.1 or earlier, use its `generated-from.yaml` if it has one. Its `answers.yaml` can lack the interface and the hardware.
+2. Make sure that the hosts [use PGDG](#package-sources). If the cluster's files are from an earlier release of the advisor, first regenerate them for the running PostgreSQL version and run `site.yml`. Keep that folder, because a rollback needs it.
+3. Open that folder's `answers.yaml` in the advisor, change only the PostgreSQL version, and unpack the new bundle into a new folder. With the jar, edit a copy of that file, and run `bundle COPY --output NEW_DIR`.
 4. In the new folder, install the packages and check the databases. The cluster keeps running, and the playbook stops with "The checks passed".
 
        sh prepare.sh --from OLD_DIR

@@ -73,6 +73,7 @@ server:
     # Time out slow clients so that they don't tie up threads.
     connection-timeout: 5s
     threads:
+      # Keep platform threads, because virtual threads can hang an instance under load on two cores (Java 25.0.3).
       # Waiting threads are cheap, so allow enough for many slow clients.
       max: 1000
     # An absolute URL would be built from the Host header, which any client can set.

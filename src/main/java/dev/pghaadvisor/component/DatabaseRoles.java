@@ -13,7 +13,9 @@ import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 
 /**
- * The template view of the additional database roles.
+ * The template view of the additional database roles. Their passwords reach PostgreSQL as
+ * SCRAM verifiers. The cluster's own passwords are clear text in SQL, which is sent over
+ * the local socket with logging off.
  *
  * @param inventory the inventory that defines the roles
  */

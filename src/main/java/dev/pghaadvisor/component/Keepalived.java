@@ -19,7 +19,15 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
-/** Keepalived, which moves the virtual IP between hosts. */
+/**
+ * Keepalived, which moves the virtual IP between hosts.
+ *
+ * <p>
+ * It only starts once the host has its address, because a cold start can otherwise leave
+ * it in FAULT for good. On a database host, its check asks the other members, which takes
+ * the VIP off an isolated HAProxy. A dedicated HAProxy host doesn't ask, or the VIP would
+ * vanish with the databases.
+ */
 final class Keepalived implements Component {
 
 	/** VRRP priority of the first HAProxy host. */

@@ -8,7 +8,14 @@ import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
-/** The playbooks that add, remove and replace the hosts of a running cluster. */
+/**
+ * The playbooks that add, remove and replace the hosts of a running cluster.
+ *
+ * <p>
+ * An etcd member leaves before its successor joins as a learner, so that the quorum never
+ * depends on a member that hasn't started. Adding HAProxy takes a switchover, because
+ * PostgreSQL must stop listening on the VIP before HAProxy can bind its port.
+ */
 final class Reshape implements Component {
 
 	@Override

@@ -23,7 +23,18 @@ import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.text.Messages;
 
-/** A second cluster that follows the first, and the program that swaps their roles. */
+/**
+ * A second cluster that follows the first, and the program that swaps their roles.
+ *
+ * <p>
+ * Each promotion raises a number in that site's etcd, and a site that sees a higher
+ * number stays or becomes read-only. The roles are stored there too, so site.yml never
+ * undoes a switch.
+ *
+ * <p>
+ * Each site has its own stanza, because only one cluster can archive to it. The sites
+ * share passwords and the database CA, because roles are replicated.
+ */
 final class StandbyCluster implements Component {
 
 	private static final List<RuleSource> SOURCES = List.of(new RuleSource("patroni-standby",

@@ -21,6 +21,12 @@ import dev.pghaadvisor.rules.Settings;
  * TLS for all cluster and application traffic, using the cluster's own certificate
  * authorities (CAs). Patroni, PostgreSQL and HAProxy read changed certificates on reload,
  * and etcd reads them on every connection. etcd needs a restart if its CA changes.
+ *
+ * <p>
+ * etcd has its own CA instead of a hostname filter, which would reject etcd's own
+ * gateway. Every host has a certificate, so changes through Patroni's API also need a
+ * password. A database host's certificate covers the VIP, the HAProxy hosts and the
+ * user's DNS names, because HAProxy passes TLS through.
  */
 final class Tls implements Component {
 

@@ -10,7 +10,13 @@ import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
-/** Playbooks for package updates and PostgreSQL major version upgrades. */
+/**
+ * Playbooks for package updates and PostgreSQL major version upgrades.
+ *
+ * <p>
+ * A major upgrade first restores the schema into a scratch cluster, because pg_upgrade's
+ * own check can miss errors.
+ */
 public final class Upgrades implements Component {
 
 	@Override

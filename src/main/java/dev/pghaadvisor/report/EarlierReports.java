@@ -18,6 +18,12 @@ import org.springframework.core.io.ClassPathResource;
 /**
  * Supplies what earlier reports showed without storing it. No other code reads a fact
  * from rendered text.
+ *
+ * <p>
+ * Schemas 1 to 12 use the frozen report/earlier.html, and 13 to 15
+ * report/earlier-document.html. Both take their offers from report/earlier-offers.html.
+ * Schemas 16 to 18 share report/document.html, which keeps their order and their one
+ * table of failures behind predatesRecovery().
  */
 final class EarlierReports {
 

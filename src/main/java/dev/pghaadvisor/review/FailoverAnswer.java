@@ -34,6 +34,13 @@ import dev.pghaadvisor.text.Message;
  * Decides whether writes resume by themselves after the leader's host fails. The path
  * comes from {@link Wiring}. Findings that aren't about a link declare their own
  * {@link Impact}.
+ *
+ * <p>
+ * These are conditions of a Yes, not reasons for a No: a single DCS or HAProxy host
+ * outside the database hosts, a broken DCS link with a spare, a missing check script in
+ * front of HAProxy, a required watchdog, pre_promote and login options. An unknown line
+ * off the path, such as on HAProxy's statistics page, only counts if it looks like a
+ * typo. pgBackRest's links count for the restore, not for the failover.
  */
 record FailoverAnswer(Assessment cluster) {
 

@@ -17,7 +17,13 @@ import dev.pghaadvisor.review.edit.EditedFile;
 import dev.pghaadvisor.review.edit.FileDiff;
 import dev.pghaadvisor.review.paste.Upload;
 
-/** Applies each proposed change to a copy of the files, and reviews that copy. */
+/**
+ * Applies each proposed change to a copy of the files, and reviews that copy.
+ *
+ * <p>
+ * Each change is reviewed alone and with the others. Its finding must disappear, and no
+ * new one may appear.
+ */
 record Patcher(List<Upload> files, Versions versions, Reading before) {
 
 	/** The characters that all passes together can read, so that a review stays quick. */

@@ -24,6 +24,11 @@ import dev.pghaadvisor.rules.Settings;
 /**
  * Sets up pgBackRest for WAL archiving, daily backups and restores, using a backup host
  * or a bucket.
+ *
+ * <p>
+ * pgBackRest has its own certificates, so that the backup host can't use Patroni's API. A
+ * new replica is only built from the repository if the archive reaches the leader's
+ * position.
  */
 public final class Backups implements Component {
 

@@ -21,7 +21,20 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Settings;
 
-/** Runs PgBouncer on every database host, behind the same entry point as PostgreSQL. */
+/**
+ * Runs PgBouncer on every database host, behind the same entry point as PostgreSQL.
+ *
+ * <p>
+ * PgBouncer has its own pg_hba.conf, because PostgreSQL only sees its local connections.
+ * Behind a VIP or HAProxy, a replica's pooler refuses clients. If drivers or a load
+ * balancer choose the host, the pooler instead stops while its PostgreSQL is down,
+ * because it would queue clients that should try the next host.
+ *
+ * <p>
+ * Only the full design holds clients during a switchover. In the simple design,
+ * connections end on the host that loses the VIP, and a session pooler can't pause at
+ * all.
+ */
 public final class Pooler implements Component {
 
 	/**

@@ -22,7 +22,13 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Settings;
 
-/** A replica that serves long-running reports and is never promoted. */
+/**
+ * A replica that serves long-running reports and is never promoted.
+ *
+ * <p>
+ * It pauses replay instead of using hot_standby_feedback, so that reports don't bloat the
+ * leader's tables.
+ */
 public final class Reporting implements Component {
 
 	/** The maximum time that reports can pause replay, in hours. */

@@ -34,7 +34,20 @@ import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Settings;
 
-/** Patroni and the PostgreSQL server that it manages. */
+/**
+ * Patroni and the PostgreSQL server that it manages.
+ *
+ * <p>
+ * The passwords are in /etc/patroni_env.conf, which PostgreSQL doesn't inherit. Without
+ * them, patronictl is read-only, so its wrapper hactl supplies them.
+ *
+ * <p>
+ * remove_data_directory_on_diverged_timelines stays off, because it clones a member even
+ * when a rewind is enough. synchronous_mode_strict is only written while it is on, so
+ * that a value set by hand stays. Patroni 4.0.7 doesn't make a new strict cluster's
+ * commits wait until a replica streams, so site.yml only opens the entry point after
+ * that.
+ */
 public final class Patroni implements Component {
 
 	/** The SQL that exempts the superuser from the applications' timeouts. */

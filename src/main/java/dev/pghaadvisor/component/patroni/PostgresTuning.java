@@ -21,6 +21,13 @@ import dev.pghaadvisor.text.Messages;
 /**
  * Chooses PostgreSQL's settings. Settings that must be the same on all hosts are stored
  * in etcd. Hardware-dependent settings stay in each host's config file.
+ *
+ * <p>
+ * That lets an administrator resize one host at a time. The memory settings follow
+ * pgtune's formulas, after leaving up to 1 GB and one core for etcd. checkpoint_timeout
+ * keeps its default, because a longer interval slows crash recovery. Shared settings such
+ * as hot_standby_feedback are written even at their default, because an omitted one would
+ * keep its old value in etcd.
  */
 final class PostgresTuning {
 

@@ -15,7 +15,15 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.review.paste.Passage;
 
-/** Builds the {@link Setup} of one cluster from its files. */
+/**
+ * Builds the {@link Setup} of one cluster from its files.
+ *
+ * <p>
+ * A missing setting only counts in a whole file. Apart from text with "...", these are
+ * taken for excerpts: a Patroni file without the scope, DCS or data directory that
+ * another one has, shared settings without timers, and pasted pg_hba lines without a
+ * local rule.
+ */
 record ClusterFiles(List<PatroniFile> patroni, List<Part> parts) {
 
 	private static final Pattern POSTGRESQL = Pattern.compile("(?i)(?:postgresql|pgsql)[/\\\\-](9|1\\d|2\\d)\\b");

@@ -18,7 +18,15 @@ import dev.pghaadvisor.review.paste.UnreadableInputException;
 import dev.pghaadvisor.review.paste.Upload;
 import dev.pghaadvisor.text.Message;
 
-/** Decides which files belong to the same cluster. */
+/**
+ * Decides which files belong to the same cluster.
+ *
+ * <p>
+ * Patroni files are told apart by scope, namespace, ports, DCS and standby_cluster. Any
+ * other file goes to the cluster whose addresses it names, or else to the nearest Patroni
+ * file. A single member with another scope only breaks the failover if HAProxy or
+ * patronictl list has it too.
+ */
 final class Clusters {
 
 	private static final int MOST = 8;

@@ -169,7 +169,6 @@ public final class Requirements {
 	private void availability() {
 		Availability year = this.cluster.availability();
 		if (year.budgetSeconds() > 0) {
-
 			add("availability", year.fits() ? Status.MET : Status.MISSED, mainCauseOfDowntime(),
 					Double.valueOf(year.percent()), Double.valueOf(year.target()));
 		}

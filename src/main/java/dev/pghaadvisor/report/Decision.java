@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Remedy;
@@ -47,6 +48,9 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	/** Blocked advice and reports before schema 10 have no verdicts. */
 	static final Decision NONE = new Decision(List.of(), List.of(), List.of(), List.of(), null, List.of(), null,
 			List.of(), null, null, List.of());
+
+	/** The reasons for these requirements only quote a limit that the user has set. */
+	private static final Set<String> LIMITS = Set.of("availability", "rto", "rpo");
 
 	public Decision {
 		requirements = List.copyOf(requirements);
@@ -208,10 +212,14 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		for (Requirement one : recommendation.requirements()) {
 			Optional<Remedy> remedy = recommendation.explanation().remedy(one);
 			Requirement.Status ifStated = recommendation.evaluation().statusIfStated(one);
+			Said need = Said.of(recommendation.advice().answers().statedOrChosen(one.question()));
+			boolean missesDefault = !one.scored() && ifStated == Requirement.Status.MISSED
+					&& LIMITS.contains(one.question());
+			Message reason = one.reason()
+				.then(missesDefault ? Message.of("verdict.assumed", need.words()) : Message.NONE);
 			verdicts.add(new Verdict(one.question(), Message.of("requirement." + one.question()), one.status().id(),
-					one.reason(), remedy.orElse(null), remedy.map((way) -> fix(way, recommendation)).orElse(null),
-					Said.of(recommendation.advice().answers().statedOrChosen(one.question())), !one.scored(),
-					ifStated.id(), Message.of("status." + ifStated.id())));
+					reason, remedy.orElse(null), remedy.map((way) -> fix(way, recommendation)).orElse(null), need,
+					!one.scored(), ifStated.id(), Message.of("status." + ifStated.id())));
 		}
 		return verdicts;
 	}

@@ -73,7 +73,6 @@ public record Drawing(List<Machine> machines, Message entry, boolean routesReads
 	}
 
 	private static Message backups(ClusterPlan plan) {
-
 		return Message.of("drawn.retention", plan.inventory().get(InventoryFields.BACKUP_RETENTION_DAYS))
 			.then(restoreTime("drawn", plan));
 	}

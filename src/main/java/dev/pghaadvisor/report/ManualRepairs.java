@@ -7,6 +7,7 @@ import java.util.Optional;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.Event;
 import dev.pghaadvisor.forecast.RepairTime;
+import dev.pghaadvisor.forecast.ServerLoss;
 import dev.pghaadvisor.forecast.Survival;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
@@ -110,7 +111,8 @@ record ManualRepairs(Assessment cluster) {
 			return Optional.of(new Recovery.Manual(Message.of("recovery.if.leading-site"),
 					Message.of("recovery.until-promoted"), help("practise-promotion")));
 		}
-		return Optional.of(new Recovery.Manual(Message.of("recovery.if.site"), untilBack, help("elsewhere")));
+		String help = (this.cluster.totalLoss() == ServerLoss.EVERYTHING) ? "backups-elsewhere" : "elsewhere";
+		return Optional.of(new Recovery.Manual(Message.of("recovery.if.site"), untilBack, help(help)));
 	}
 
 	private static Message help(String key) {

@@ -128,19 +128,27 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 	private static Message fullGain(ClusterPlan plan, Optional<Finding> deciding, OptionalLong saved) {
 		Shape shape = plan.shape();
 		if (shape.entry() == ClientAccess.MULTI_HOST && plan.advice().answers().is("drivers", "multi-host")) {
-			return Message.of(shape.entryOnDatabaseHosts() ? "gain.beyond-drivers.shared" : "gain.beyond-drivers");
+			String key = plan.advice().answers().is("read-scaling", "none") ? "gain.drivers-wait"
+					: "gain.beyond-drivers";
+			return Message.of(shape.entryOnDatabaseHosts() ? key + ".shared" : key);
 		}
-		if (deciding
-			.filter((one) -> one.effect().side().equals(Optional.of(Design.FULL))
-					&& one.answers().containsKey("read-scaling"))
-			.isPresent()) {
+		if (decidedForFull(deciding, "read-scaling")) {
 			return Message.of("gain.read-port");
+		}
+		if (shape.entry() == ClientAccess.MULTI_HOST && decidedForFull(deciding, "network")) {
+			return Message.of("gain.any-host");
 		}
 		if (saved.orElse(0) > 0) {
 			return Message.of("gain.faster", saved.getAsLong());
 		}
 		return (shape.entry() == ClientAccess.KEEPALIVED) ? measuredWaits("gain.power-loss", shape)
 				: Message.of(shape.entryOnDatabaseHosts() ? "gain.ends.shared" : "gain.ends");
+	}
+
+	private static boolean decidedForFull(Optional<Finding> deciding, String question) {
+		return deciding.filter(
+				(one) -> one.effect().side().equals(Optional.of(Design.FULL)) && one.answers().containsKey(question))
+			.isPresent();
 	}
 
 	/**
@@ -159,7 +167,6 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 		}
 		int machines = plan.shape().nodes().dedicated(Role.HAPROXY)
 				+ OtherSite.of(plan).map((other) -> other.shape().nodes().dedicated(Role.HAPROXY)).orElse(0);
-
 		return (machines == 0) ? Message.of("price.shared" + speed) : Message.of("price.own-hosts" + speed, machines);
 	}
 

@@ -65,6 +65,14 @@ class RecoveryTests {
 			.hasToString("until it is back");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "none, Set up backups in another site", "host, Keep backups elsewhere" })
+	void onlyBackupsThatExistCanBeKeptElsewhere(String backups, String help) {
+		assertThat(report("backups=" + backups).recovery().manual()).last()
+			.extracting(Recovery.Manual::helps)
+			.hasToString(help);
+	}
+
 	@Test
 	void aMeasurementNamesTheLabsSizeAndLoadInsteadOfTheUsers() {
 		Recovery large = report("workload=large&write-load=heavy").recovery();

@@ -44,7 +44,12 @@ class WordedAdviceTests {
 					criticality=lab&hosts=one | Add a second database host | The cluster stays the same
 					criticality=mission-critical&workload=large | 9 machines instead of the simple design | extra machines
 					network=routed&sites=three&drivers=single-host | if your driver tries every address | List them all
-					criticality=revenue&drivers=multi-host | HAProxy also keeps reads off lagging replicas | overruled
+					criticality=revenue&drivers=multi-host&read-scaling=now | HAProxy also keeps reads off lagging | overruled
+					criticality=revenue&drivers=multi-host | HAProxy also closes connections | keeps reads off
+					network=routed | it forwards their connections to the leader | between them. HAProxy closes
+					team=none | Our default is “99.9% availability” | your target
+					hosts=one | Our default is “Outages under 60 s” | Your limit is
+					availability=99.99 | your target is 99.99% | Our default is “
 					load-balancer=existing&rto=45s&sites=two-and-witness | one more service that can fail. | could do without HAProxy
 					team=none | One repair can take about 73 h | Not met
 					""")

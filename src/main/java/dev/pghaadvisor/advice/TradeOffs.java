@@ -204,6 +204,7 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 		if (copies > 1 && copies < plan().shape().nodes().databases() && !then.warnsOfOneReplica()) {
 			costs.add(Message.of("trade.copies", copies, plan().shape().nodes().databases()));
 		}
+		costs.addAll(failoverLimits(after));
 		costs.addAll(sharedLayers(after.shape().nodes()));
 		costs.addAll(waits(then.trial()));
 		if (plan().shape().addOns().backedUp() && !after.shape().addOns().backedUp()) {
@@ -233,6 +234,17 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 	private Message cost(Finding warning) {
 		boolean paid = plan().synchronous().on() && warning.rule().startsWith("commits-wait-without-");
 		return paid ? Message.of("trade.writes-stop") : warning.headline();
+	}
+
+	/** When the offered cluster doesn't fail over, although it meets the requirements. */
+	private List<Message> failoverLimits(ClusterPlan after) {
+		if (plan().shape().single() && !plan().hasStandbyServer() && after.hasStandbyServer()) {
+			boolean officeHours = after.advice().answers().is("team", "generalist");
+			return List.of(Message.of(officeHours ? "trade.by-hand.office-hours" : "trade.by-hand"));
+		}
+		int members = this.current.nodes().etcdMembers();
+		return (members > 3 && after.shape().nodes().etcdMembers() == 3)
+				? List.of(Message.of("trade.etcd-members", members)) : List.of();
 	}
 
 	/** What is lost if a layer moves from its own hosts to the database hosts. */

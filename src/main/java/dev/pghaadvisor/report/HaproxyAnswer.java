@@ -126,10 +126,14 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 			.filter((option) -> recommendation.explanation().leadsTo(other, answers, Map.of(question, option)))
 			.map((option) -> answers.with(Map.of(question, option)))
 			.filter((changed) -> other == Design.FULL || canApply(question, answers, changed))
-
 			.findFirst()
-			.map((changed) -> new Flip(Message.of("haproxy.if." + question + "." + changed.option(question)),
-					changed.given(), question, null));
+			.map((changed) -> new Flip(condition(question, changed.option(question)), changed.given(), question, null));
+	}
+
+	/** Some conditions only make sense together with what HAProxy does about them. */
+	private static Message condition(String question, String option) {
+		String key = "haproxy.if." + question + "." + option;
+		return Message.find(key + ".explained").orElseGet(() -> Message.of(key));
 	}
 
 	/**

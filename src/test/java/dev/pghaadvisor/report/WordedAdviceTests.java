@@ -46,17 +46,34 @@ class WordedAdviceTests {
 					network=routed&sites=three&drivers=single-host | if your driver tries every address | List them all
 					criticality=revenue&drivers=multi-host&read-scaling=now | HAProxy also keeps reads off lagging | overruled
 					criticality=revenue&drivers=multi-host | HAProxy also closes connections | keeps reads off
-					network=routed | it forwards their connections to the leader | between them. HAProxy closes
+					network=routed&sites=three | it forwards their connections to the leader | between them. HAProxy closes
 					team=none | Our default is “99.9% availability” | your target
 					hosts=one | Our default is “Outages under 60 s” | Your limit is
 					availability=99.99 | your target is 99.99% | Our default is “
 					load-balancer=existing&rto=45s&sites=two-and-witness | one more service that can fail. | could do without HAProxy
+					hosts=one&rto=hour&backups=s3 | outside office hours can take | is a witness
+					hosts=one&rto=hour&backups=s3&team=dba-on-call | Failover stays manual | outside office hours
+					routing=advanced | You must set your own connection limits | Not included: connection
 					team=none | One repair can take about 73 h | Not met
 					""")
 	void everyFormatSaysTheSame(String answers, String said, String unsaid) {
 		assertThat(formats(answers)).allSatisfy((name, text) -> assertThat(text).as(name)
 			.contains(said, "TCP keepalives and timeouts")
 			.doesNotContain(unsaid));
+	}
+
+	@Test
+	void anOfferWithFewerEtcdMembersSaysSo() {
+		assertThat(formats("host-failures=two&drivers=multi-host").get("report.md"))
+			.containsPattern("Separate the layers[^#]*etcd has 3 members instead of 5");
+		assertThat(formats("drivers=multi-host").get("report.md")).contains("Separate the layers")
+			.doesNotContain("etcd has 3 members instead");
+	}
+
+	@Test
+	void haproxyIsNotSaidToKeepConnectionsAlive() {
+		assertThat(formats("network=aws").get("report.html"))
+			.contains("is an incident, so that applications get their error and retry sooner");
 	}
 
 	@Test

@@ -64,7 +64,10 @@ cut_off_busy_leader() {
 
 # reboot_repository_when HOST TEST: the backup host stays off for longer than pgBackRest tries by itself.
 reboot_repository_when() {
-	within 1200 on "$1" "$2"
+	until on "$1" "$2" >/dev/null 2>&1; do
+		kill -0 $restoring
+		sleep 1
+	done
 	lab power-off bk-a
 	sleep 150
 	kill -0 $restoring

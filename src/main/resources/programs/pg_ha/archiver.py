@@ -5,11 +5,13 @@ from collections.abc import Callable
 from pathlib import Path
 
 from pg_ha import config
-from pg_ha.repository import Repository, state
-from pg_ha.system import Failure, sql
+from pg_ha.repository import Repository, pgbackrest, state
+from pg_ha.system import CommandFailure, Failure, sql
 
 # After a failure, PostgreSQL calls the archive_command again within 60 s (pgarch.c, PGARCH_AUTOWAKE_INTERVAL).
 PATIENCE = 90
+# pgBackRest's exit status if a WAL file hasn't arrived within archive-timeout.
+ARCHIVE_TIMEOUT = 82
 
 
 def wal() -> Path:
@@ -21,8 +23,8 @@ def open_file() -> str:
     return sql("SELECT pg_walfile_name(pg_current_wal_insert_lsn())")
 
 
-def oldest_queued() -> str:
-    return min((path.name for path in wal().glob("archive_status/*.ready")), default="")
+def queue() -> list[str]:
+    return sorted(path.name for path in wal().glob("archive_status/*.ready"))
 
 
 def left_to_compare() -> int:
@@ -46,7 +48,23 @@ def wait_while(busy: Callable[[], bool], progress: Callable[[], object], problem
 
 def await_file(name: str) -> None:
     status = wal() / f"archive_status/{name}.ready"
-    wait_while(status.exists, oldest_queued, f"{name} is still waiting to be archived.")
+    wait_while(status.exists, lambda: queue()[:1], f"{name} is still waiting to be archived.")
+
+
+def archive_open_file() -> None:
+    """Closes the open WAL file, and waits for as long as the files before it are being archived."""
+    last = open_file()
+    try:
+        pgbackrest("check")
+    except CommandFailure as failure:
+        if failure.status != ARCHIVE_TIMEOUT:
+            raise
+        await_file(last)
+        # A file also leaves the queue if it is dropped.
+        if Repository().newest_wal() < last:
+            raise
+    # pgBackRest only looked for a name, which another server's file can have too.
+    await_file(last)
 
 
 def is_repairing() -> bool:
@@ -57,13 +75,21 @@ def is_repairing() -> bool:
     try:
         return (state() / f"inherited.{timeline}").stat().st_size > 0
     except FileNotFoundError:
-        return any(wal().glob("archive_status/*.ready"))
+        return bool(queue())
 
 
 def await_repair() -> bool:
+    shortest = len(queue())
+
+    def progress() -> tuple[int, int]:
+        """The comparison gives way to new WAL, so a shrinking queue counts too."""
+        nonlocal shortest
+        shortest = min(shortest, len(queue()))
+        return left_to_compare(), shortest
+
     return wait_while(
         is_repairing,
-        left_to_compare,
+        progress,
         "This leader hasn't compared its WAL with the repository since its promotion, so a restore might end early.",
     )
 

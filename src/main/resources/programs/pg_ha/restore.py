@@ -25,7 +25,7 @@ from pathlib import Path
 from pg_ha import archiver, config, copies, head_start, last_wal, member, phases, tables
 from pg_ha.copies import AUTO, COMPLETE, REHEARSAL, REPLACEMENT, TABLES, Copy, data, moment_of, plan
 from pg_ha.jobs import Job, Request, report
-from pg_ha.repository import SEGMENT, Chain, Repository, patiently, pgbackrest, position, state
+from pg_ha.repository import SEGMENT, Chain, Repository, patiently, position, state
 from pg_ha.system import Failure, become_postgres, dispatch, leads, sql, sync
 
 KINDS = ("cluster", "rehearsal", "table")
@@ -66,10 +66,7 @@ def flush() -> None:
     if leads() and sql("SELECT system_identifier FROM pg_control_system()") == Repository().system:
         # Recovery stops at the first commit after its target, so such a commit must exist.
         sql("SET synchronous_commit = local; SELECT pg_logical_emit_message(true, 'pg-ha', '')")
-        last = archiver.open_file()
-        pgbackrest("check")
-        # That only looked for a name, which another server's file can have too.
-        archiver.await_file(last)
+        archiver.archive_open_file()
         archiver.await_repair()
         archiver.require_sole_writer(Repository())
 

@@ -32,6 +32,15 @@ def rows(settings: dict[int, set[str]]) -> list[str]:
     return sorted(found)
 
 
+def fill_gaps(settings: dict[int, set[str]]) -> None:
+    """A version without a server keeps its rows. It gains the settings that were added to both its neighbours."""
+    table = [line.split("\t", 3) for line in TABLE.read_text().splitlines() if not line.startswith("#")]
+    for version in set(range(min(settings), max(settings))) - settings.keys():
+        kept = {name: f"{name}\t{rest}" for name, first, last, rest in table if int(first) <= version <= int(last)}
+        shared = settings.get(version - 1, set()) & settings.get(version + 1, set())
+        settings[version] = {*kept.values(), *(line for line in shared if line.split("\t")[0] not in kept)}
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("servers", nargs="+", metavar="CONNINFO", help="such as 'port=5433 user=postgres'")
@@ -40,6 +49,7 @@ def main() -> None:
         if ask(server, "SHOW is_superuser") != "on":
             parser.error("Connect as a superuser, because pg_settings hides some rows from other roles.")
         settings[int(ask(server, "SHOW server_version_num")) // 10000] = set(ask(server, QUERY).splitlines())
+    fill_gaps(settings)
     header = [line for line in TABLE.read_text().splitlines() if line.startswith("#")]
     TABLE.write_text("\n".join(header + rows(settings)) + "\n")
 

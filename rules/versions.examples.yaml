@@ -10,6 +10,9 @@
 - rule: postgresql-18-was-chosen
   fires: { postgresql: "18" }
   does-not-fire: { postgresql: distribution }
+- rule: postgresql-19-was-chosen
+  fires: { postgresql: "19" }
+  does-not-fire: { postgresql: distribution }
 - rule: packages-from-pgdg
   fires: { packages: pgdg }
   does-not-fire: { packages: distribution }

@@ -13,6 +13,7 @@ questions:
       - { id: "16", label: PostgreSQL 16, meaning: "Supported until November 2028." }
       - { id: "17", label: PostgreSQL 17, meaning: "Supported until November 2029." }
       - { id: "18", label: PostgreSQL 18, meaning: "Supported until November 2030." }
+      - { id: "19", label: PostgreSQL 19, meaning: "Supported until November 2031." }
     default: distribution
     not-sure: { option: distribution, because: "You can upgrade later with a playbook from the bundle." }
   - section: environment
@@ -31,7 +32,7 @@ questions:
     not-sure: { option: distribution, because: "Your hosts already trust their distribution's packages." }
 settings:
   - setting: postgresql-version
-    values: [distribution, "15", "16", "17", "18"]
+    values: [distribution, "15", "16", "17", "18", "19"]
     default: distribution
     because: You didn't ask for a specific PostgreSQL version.
     sources: [judgement]
@@ -60,6 +61,11 @@ rules:
     when: { postgresql: ["18"] }
     then: { set: { postgresql-version: "18" } }
     because: You asked for PostgreSQL 18.
+    sources: [judgement]
+  - id: postgresql-19-was-chosen
+    when: { postgresql: ["19"] }
+    then: { set: { postgresql-version: "19" } }
+    because: You asked for PostgreSQL 19.
     sources: [judgement]
   - id: packages-from-pgdg
     when: { packages: [pgdg] }

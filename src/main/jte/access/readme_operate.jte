@@ -14,7 +14,7 @@ If you already created the role yourself, its password is replaced. To keep the 
 
 ### Remove a role or database
 
-Remove it from `databaseRoles` and follow the [same steps](#add-a-role-database-or-subnet). The role can no longer connect, but existing sessions continue and nothing is dropped. If you still have additional roles, `site.yml` lists leftover roles and databases. To drop these leftovers, run `su postgres -c psql` as root on the leader:
+Remove it from `databaseRoles` and follow the [same steps](#add-a-role-database-or-subnet). The role can no longer connect, but existing sessions continue and nothing is dropped. If you still have additional roles, `site.yml` lists leftover roles and databases. To drop these leftovers, run `runuser -u postgres -- psql` as root on the leader:
 
 - A role: `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'NAME';` and `DROP ROLE "NAME";`.
 - A database (drop it before its owner): `DROP DATABASE "NAME";` and `DROP ROLE "NAME:read", "NAME:write";`.

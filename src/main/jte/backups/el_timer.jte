@@ -4,6 +4,8 @@ Description=Take the daily backup of the PostgreSQL cluster
 
 [Timer]
 OnCalendar=${host.text(dev.pghaadvisor.plan.inventory.InventoryFields.BACKUP_TIME)}
+# If the change to summer time skips that hour, the backup runs two hours later.
+OnUnitActiveSec=26h
 # Catch up after the host was down.
 Persistent=true
 

@@ -17,7 +17,7 @@ backup_secrets() {
 # pasted NAME: prints the value without the spaces, quotes, line endings and byte order mark that
 # editors add.
 pasted() {
-	LC_ALL=C tr -cd '!#-~' <"secrets/$1"
+	tr -cd '!#-~' <"secrets/$1"
 }
 for name in s3-key s3-secret; do
 	if [ ! -f "secrets/$name" ] || [ -z "$(pasted $name)" ]; then
@@ -25,12 +25,12 @@ for name in s3-key s3-secret; do
 	fi
 	chmod 600 "secrets/$name"
 done
+[ ! -e secrets/s3-ca.crt ] || trusted=$(pem_certificates secrets/s3-ca.crt)
 for host in ${cluster.databaseNames()}; do
 	backup_secrets "$host"
 	printf 'repo1-s3-key=%s\nrepo1-s3-key-secret=%s\n' "$(pasted s3-key)" "$(pasted s3-secret)" >>"$folder/conf.d/secrets.conf"
 	if [ -e secrets/s3-ca.crt ]; then
-		grep -q 'BEGIN CERTIFICATE' secrets/s3-ca.crt || die "secrets/s3-ca.crt must be a certificate in PEM format"
-		LC_ALL=C tr -cd '\n -~' <secrets/s3-ca.crt >"$folder/trusted.crt"
+		echo "$trusted" >"$folder/trusted.crt"
 		echo repo1-storage-ca-file=/etc/pgbackrest/trusted.crt >>"$folder/conf.d/secrets.conf"
 	else
 		echo "Not used: pgBackRest trusts the system's CAs." >"$folder/trusted.crt"
@@ -44,13 +44,16 @@ backup_certificate() {
 	name=$1
 	file=secrets/${stem}-$1.pem
 	shift
+	check_restored "$file"
+	[ ! -e "$file" ] || is_pair "$file" || die "$file has no key: restore it with all of its lines, or see 'Recover lost secrets' in SECRETS.md"
 	names=
 	for address; do
 		names="$names,DNS:$address,IP:$address"
 		valid_for "$file" "IP:$address" || discard "$file"
 	done
 	[ ! -e "$file" ] || return 0
-	for previous in "@raw${old:-.}@endraw"/hosts/*/etc/pgbackrest/own.pem "@raw${old:-.}@endraw"/second/hosts/*/etc/pgbackrest/own.pem; do
+	# After a recovery, only the other hosts' trusted.crt has a dead host's certificate.
+	for previous in "@raw${old:-.}@endraw"/hosts/*/etc/pgbackrest/own.pem "@raw${old:-.}@endraw"/second/hosts/*/etc/pgbackrest/own.pem hosts/*/etc/pgbackrest/trusted.crt; do
 		retire "$(certificates_in "$previous")"
 	done
 	self_signed "$file" "/CN=$name" "subjectAltName=DNS:$name$names"

@@ -33,7 +33,7 @@ To read earlier rows of a table that still exists, keep a rehearsal's copy runni
 
     ansible-playbook rehearse.yml -e to=2030-01-31T14:05:00Z -e keep=yes
 
-On the host shown in the output, connect with `su - postgres -c "psql -p 5499 ${cluster.database()}"`. When you have finished, run `pg-ha-restore discard` there.
+On the host shown in the output, connect with `runuser -u postgres -- psql -p 5499 ${cluster.database()}`. When you have finished, run `pg-ha-restore discard` there.
 
 ### Restore the whole cluster
 

@@ -38,7 +38,7 @@ ${cluster.single() ? "If the server has failed for good, [replace it](OPERATIONS
 
 ### The repository is full
 
-Add space to the repository, or shorten the retention period in the advisor. To delete every restore point before the newest full backup, run this on ${where}: `su - postgres -c "pgbackrest --stanza=${cluster.view().stanza()} --repo1-retention-full-type=count --repo1-retention-full=1 expire"`. Even this command needs some free space.
+Add space to the repository, or shorten the retention period in the advisor. To delete every restore point before the newest full backup, run this on ${where}: `runuser -u postgres -- pgbackrest --stanza=${cluster.view().stanza()} --repo1-retention-full-type=count --repo1-retention-full=1 expire`. Even this command needs some free space.
 
 @if(cluster.addOns().backupHost())
 ### The pgBackRest versions differ

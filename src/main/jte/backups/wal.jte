@@ -25,6 +25,7 @@
 #   asked/              pg-ha-may-fetch records each request there, and removes it after ten minutes
 @endif
 set -u
+@template.host.locale()
 state=${Backups.STATE}
 stanza='${host.stanza()}'
 # The number of WAL files that fit into archive-push-queue-max.

@@ -2,11 +2,12 @@
 @param dev.pghaadvisor.bundle.HostFiles host
 !{var view = host.view();}
 !{var replica = "[ -e " + view.postgresDataDir() + "/standby.signal ] || ";}
+!{var psql = view.platform().binDir() + "/psql -p 5432";}
 @if(host.postgresql())
 await patroni role
 @if(view.addOns().pooled())
 # The leader creates PgBouncer's role.
-${replica}await patroni timeout 60 su - postgres -c 'psql -p 5432 -XAtc "\dn pooler_auth" | grep -q . || psql -p 5432 -X -v ON_ERROR_STOP=1 -f /etc/patroni/pooler.sql'
+${replica}await patroni timeout 60 env -C / runuser -u postgres -- sh -c '${psql} -XAtc "\dn pooler_auth" | grep -q . || ${psql} -X -v ON_ERROR_STOP=1 -f /etc/patroni/pooler.sql'
 @if(view.platform().enterpriseLinux())
 # Records the role that PgBouncer starts with.
 systemctl -q is-active pgbouncer || systemctl start pg-ha-pooler.service
@@ -16,9 +17,12 @@ systemctl enable --now pgbouncer pg-ha-pooler.path
 @endif
 @if(view.is(Role.PGBACKREST) || view.addOns().s3() && host.postgresql())
 # This can take several tries, because the leader's attempts to archive WAL hold the same lock.
-${host.postgresql() ? replica : ""}await pgbackrest timeout 60 su - postgres -c "pgbackrest --stanza=${view.cluster()} stanza-create"
+${host.postgresql() ? replica : ""}await pgbackrest timeout 60 env -C / runuser -u postgres -- pgbackrest --stanza=${view.cluster()} stanza-create
 systemctl enable --now pg-ha-backup.timer
 take_first_backup
+@endif
+@if(view.keepalived())
+await keepalived vip_is_up
 @endif
 @if(host.postgresql())
 ctl list

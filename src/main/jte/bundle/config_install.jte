@@ -22,7 +22,11 @@
 # SECRETS.md has the steps around these commands.
 #   sh install.sh certificates               replaces the certificates, restarts etcd and reloads the other services
 #   sh install.sh export                     copies this host's secrets to exported-secrets/
+@if(!cluster.existingEtcd())
+#   sh install.sh etcdctl ARGUMENT...        runs etcdctl for this host's etcd member
+@endif
 set -eu
+@template.host.locale()
 umask 022
 PATH=$PATH:/usr/sbin:/sbin
 cd "$(dirname "$0")"
@@ -119,13 +123,23 @@ ${cluster.byHost("config_system")}
 }
 
 @if(el)
+# Prints the zone whose rules apply to this host's address.
+own_zone() {
+	device=$(ip -o address show to "$address" | awk '{ print $2; exit }')
+	zone=$(firewall-cmd --get-zone-of-interface="$device" 2>/dev/null) || zone=$(firewall-cmd --get-default-zone)
+	echo "$zone"
+}
+
 allow() {
 	what=$1
 	shift
-	for source; do firewall-cmd -q --permanent --add-rich-rule="rule family=ipv4 source address=$source $what accept"; done
+	for source; do firewall-cmd -q --permanent --zone="$zone" --add-rich-rule="rule family=ipv4 source address=$source $what accept"; done
 }
 
 open_ports() {
+	zone=$(own_zone)
+	! firewall-cmd --get-active-zones | grep -q 'sources: *[^ ]' ||
+		note "firewalld assigns some addresses to zones of their own. If they include the cluster's hosts or applications, copy the rules from firewall-cmd --zone=$zone --list-rich-rules to those zones"
 ${cluster.byHost("config_firewalld")}
 	firewall-cmd -q --reload
 }
@@ -158,6 +172,15 @@ await() {
 }
 
 @template.bundle.config_members(cluster = cluster)
+@if(cluster.keepalived())
+# The firewall only lets applications use the VIP. An attempt still shows whether a host answers for that address.
+vip_is_up() {
+	[ -z "$(ip -o address show to ${cluster.vip()})" ] || return 0
+	curl --noproxy '*' -s -m 1 -o /dev/null http://${cluster.vip()}:9/ || :
+	ip neighbour show to ${cluster.vip()} | grep -q lladdr || { echo "no host has the VIP ${cluster.vip()}"; return 1; }
+}
+
+@endif
 finish() {
 ${cluster.byHost("config_finish")}
 }
@@ -172,7 +195,7 @@ ${cluster.byHost("config_finish")}
 
 case $* in
 "" | finish | files | check | "check "* | "apply "* | "set {"* | "restart replica" | "restart leader "* | list | certificates | export) ;;
-recheck | "recheck "* | wait | "restart replica early") ;;
+recheck | "recheck "* | wait | "restart replica early"${cluster.existingEtcd() ? "" : " | \"etcdctl \"*"}) ;;
 *) fail "usage: sh install.sh [finish | files]. The top of the script lists the commands for a change" ;;
 esac
 [ "$(id -u)" -eq 0 ] || fail "run this as root"
@@ -238,6 +261,9 @@ certificates)
 	echo "$host uses the certificates in $folder"
 	;;
 export) export_secrets ;;
+@if(!cluster.existingEtcd())
+etcdctl) ask_etcd "$@" ;;
+@endif
 set) printf %s "$1" | ctl edit-config --quiet --force --apply - ;;
 wait) await patroni role ;;
 restart) restart "$@" ;;

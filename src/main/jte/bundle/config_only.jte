@@ -63,7 +63,7 @@ The hosts must be new, with no PostgreSQL or etcd data. The settings assume **${
 @template.bundle.config_repositories(cluster = cluster)
 
 @if(el)
-The script also sets the SELinux labels, and opens the ports in firewalld. Cloud images lack firewalld. Once it starts, it blocks other services except SSH.${cluster.keepalived() ? " Keepalived's check is below `/usr/libexec/keepalived`, where SELinux lets it use any port." : ""}
+The script also sets the SELinux labels, and opens the ports in firewalld, in the zone of the interface that has the host's cluster address. Cloud images lack firewalld. Once it starts, it blocks other services except SSH.${cluster.keepalived() ? " Keepalived's check is below `/usr/libexec/keepalived`, where SELinux lets it use any port." : ""}
 @else
 The script's firewall rules only filter the cluster's ports. If you use ufw or another firewall, allow the connections in `firewall.nft` there too.
 @endif

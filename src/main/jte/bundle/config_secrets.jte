@@ -1,3 +1,6 @@
+@import dev.pghaadvisor.bundle.TlsFiles
+@import dev.pghaadvisor.plan.network.Ports
+@import dev.pghaadvisor.plan.network.Urls
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{boolean etcd = cluster.tls() && !cluster.existingEtcd();}
 @template.bundle.secrets_check(tls = cluster.tls())
@@ -29,16 +32,17 @@ replace_certificate() {
 	esac
 }
 
-@if(etcd)
-etcd_is_whole() {
-	@for(var endpoint : cluster.view().etcd().endpoints())
-	${cluster.view().curlToEtcd()} -fsS -m 5 https://${endpoint.hostAndPort()}/health || return
-	@endfor
+@if(!cluster.existingEtcd())
+# Asks this host's etcd member, never through a proxy.
+ask_etcd() {
+	NO_PROXY='*' ETCDCTL_API=3 ${etcd ? "ETCDCTL_CACERT=" + TlsFiles.ETCD_CA + " ETCDCTL_CERT=" + TlsFiles.ETCD + " ETCDCTL_KEY=" + TlsFiles.ETCD + " " : ""}\
+		ETCDCTL_ENDPOINTS=${cluster.urls().etcd(Urls.LOOPBACK)} etcdctl "$@"
 }
 
 @endif
 @if(cluster.tls())
 @template.tls.reread(host = cluster.view(), address = "$address")
+@template.tls.shows(address = "$address")
 @endif
 install_certificates() {
 	each_file replace_certificate
@@ -49,13 +53,24 @@ install_certificates() {
 		case $service in
 		@if(etcd)
 		etcd)
-			# etcd only reads its CAs at the start. It can't spare this member while another one is down.
-			await etcd etcd_is_whole
+			# etcd only reads its CAs at the start. It can't spare this member while another one is down, unless you
+			# have removed that one.
+			await etcd ask_etcd endpoint health --cluster
 			systemctl restart etcd
-			await etcd etcd_is_whole
+			await etcd ask_etcd endpoint health --cluster
 			;;
 		@endif
-		patroni) systemctl try-reload-or-restart patroni${cluster.addOns().pooled() ? " pgbouncer" : ""} ;;
+		patroni)
+			systemctl try-reload-or-restart patroni${cluster.addOns().pooled() ? " pgbouncer" : ""}
+			@if(cluster.tls())
+			# A reload only sends a signal. The next host must wait until this one has taken its certificate.
+			await patroni shows ${TlsFiles.HOST} ${Ports.PATRONI}
+			await patroni shows ${TlsFiles.HOST} ${Ports.POSTGRESQL} -starttls postgres
+			@if(cluster.addOns().pooled())
+			! systemctl -q is-active pgbouncer || await pgbouncer shows ${TlsFiles.HOST} ${Ports.PGBOUNCER} -starttls postgres
+			@endif
+			@endif
+			;;
 		haproxy) systemctl try-reload-or-restart haproxy ;;
 		pgbackrest) systemctl try-restart pgbackrest ;;
 		esac

@@ -12,6 +12,7 @@ else
 	@endif
 fi
 # firewalld only allows SSH on port 22, so add sshd's ports before its first start.
+ports=
 if ! systemctl -q is-active firewalld; then
 	# Newer releases of OpenSSH print ListenAddress with capitals.
 	ports=$(sshd -T | sed -n 's/^listenaddress [^ ]*:\([0-9]*\).*/\1/Ip' | sort -u)
@@ -19,6 +20,8 @@ if ! systemctl -q is-active firewalld; then
 	for port in $ports; do firewall-offline-cmd --add-port="$port/tcp"; done
 fi
 systemctl enable --now firewalld
+# NetworkManager can assign another zone than the default, which only a running firewalld knows.
+for port in $ports; do firewall-cmd -q --permanent --zone="$(own_zone)" --add-port="$port/tcp"; done
 open_ports
 @else
 # Keeps a library's update from restarting the cluster.

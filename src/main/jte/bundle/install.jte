@@ -11,6 +11,7 @@
 # doesn't change or restart anything.
 #   sh install.sh files     installs the files without starting anything. site.yml uses this on new hosts
 set -eu
+@template.host.locale()
 umask 022
 # "su" without a dash doesn't add these directories to PATH.
 export PATH="/usr/local/sbin:/usr/sbin:/sbin:$PATH"

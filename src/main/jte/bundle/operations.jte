@@ -123,7 +123,7 @@ If `rotate.yml` stops early, run it again to resume, or return to the old passwo
 - Give applications `secrets/application.next` before you run `rotate.yml`. Have them try the other password if one is rejected. Remove the old password afterwards.
 - Alternatively, move the applications one by one to a second role with the same privileges. This approach wasn't tested in the lab.
   1. In every `hosts/*/etc/patroni/config.yml`, duplicate each `pg_hba` line for `${cluster.applicationUser()}` and change the copy's role to `second`.${cluster.addOns().pooled() ? " Do the same in every `hosts/*/etc/pgbouncer/pg_hba.conf`." : ""} Then run `site.yml`.
-  2. On the leader, open `su postgres -c "psql -p 5432 ${cluster.database()}"` and run `CREATE ROLE second LOGIN IN ROLE "${cluster.applicationUser()}"; ALTER ROLE second SET role = "${cluster.applicationUser()}";`, then `\password second`.
+  2. On the leader, open `runuser -u postgres -- psql -p 5432 ${cluster.database()}` and run `CREATE ROLE second LOGIN IN ROLE "${cluster.applicationUser()}"; ALTER ROLE second SET role = "${cluster.applicationUser()}";`, then `\password second`.
   3. Once no application uses the old password, change it by running `sh prepare.sh --rotate application` and `rotate.yml`.
 
 @for(String lines : cluster.chapters(Snippet.README_PASSWORDS))

@@ -9,6 +9,7 @@
 #                                 claimed for this cluster
 #   sh preflight.sh describe      on your machine: describes this folder's secrets, which the playbooks pass to the host
 set -eu
+@template.host.locale()
 # Playbooks pass their own names, because some are about to change versions or roles.
 purpose=@raw${3:-}@endraw
 

@@ -24,6 +24,8 @@
 # shellcheck disable=SC2043 # A loop over the hosts or roles might run only once.
 set -eu
 umask 077
+# The tools must treat files as bytes, and letters as English ones.
+export LC_ALL=C
 # The public CAs play no part here. OpenSSL 3.0 would parse them at every call, which takes most of the time.
 export SSL_CERT_FILE=/dev/null
 
@@ -81,6 +83,7 @@ ${""}
 @template.tls.roots()
 @endif
 @template.bundle.secrets_sums()
+@template.bundle.secrets_supplied(cluster = cluster)
 # exists FILES: succeeds if any of the files exists.
 exists() {
 	for one; do
@@ -89,7 +92,9 @@ exists() {
 	return 1
 }
 
+@if(cluster.installs("role_passwords") || !cluster.second())
 first=hosts/${cluster.firstDatabase()}/etc
+@endif
 @if(!cluster.second())
 @template.bundle.secrets_list(cluster = cluster)
 @endif
@@ -107,10 +112,13 @@ ${""}
 
 @endif
 @if(!cluster.second())
+refuse_other_cluster
 [ "$verb" = --recover ] || require_listed '^[a-z]'
 
 @endif
 if [ -n "$old" ]; then
+	[ "$(cd "$old" && pwd -P)" != "$(pwd -P)" ] || die "--from needs the folder that you installed last, not this one.
+If you unpacked the new zip over that folder, its secrets are still here: run sh prepare.sh without --from, and continue with the next command.${playbooks ? "\nA change of the hosts or the PostgreSQL version also needs the earlier files. Unpack the earlier zip into another folder, copy secrets/ there, and name that folder after --from." : ""}"
 	[ -d "$old/secrets" ] || die "$old has no secrets folder: specify the folder of the bundle that you installed"
 	for name in ${cluster.secretNames()}; do
 		[ -f "$old/secrets/$name" ] || die "$old/secrets/$name is missing"
@@ -118,8 +126,7 @@ if [ -n "$old" ]; then
 		[ ! -e "$old/secrets/$name.next" ] || die "$old has new passwords that the cluster doesn't use yet. ${playbooks ? "Run ansible-playbook rotate.yml" : "Apply them"} there first, or remove secrets/*.next"
 	done
 	[ -z "$(find "$old/secrets" -maxdepth 1 -name '*.key')" ] || die "$old is waiting for signed certificates: finish sh prepare.sh --csr there first"
-	[ "$old" != "$(pwd)" ] || die "--from needs the folder of the bundle that you installed, not this one"
-	edited=$(cd "$old" && LC_ALL=C $sha256 -c SHA256SUMS 2>/dev/null | sed -n '/^answers.yaml:/d; s/^\(.*\): FAILED$/  \1/p')
+	edited=$(cd "$old" && $sha256 -c SHA256SUMS 2>/dev/null | sed -n '/^answers.yaml:/d; s/^\(.*\): FAILED$/  \1/p')
 	[ -z "$edited" ] || printf '%s\n' "prepare.sh: note: these files in $old were edited by hand:" "$edited" \
 		"This bundle doesn't have those edits. To keep settings and pg_hba lines, add them to answers.yaml as postgresqlSettings and pgHba, and generate the bundle again." >&2
 	@if(playbooks)
@@ -163,6 +170,9 @@ PATTERNS
 @endif
 mkdir -p secrets
 chmod 700 secrets
+@if(!cluster.second())
+echo ${cluster.name()} >secrets/cluster
+@endif
 [ -z "$old" ] || [ ! -e "$old/secrets/former" ] || cp "$old/secrets/former" secrets/former
 @if(!cluster.second())
 # Also take the secrets of former roles and backups, which the hosts still have. Each CA is copied with its generations.
@@ -182,16 +192,18 @@ ${""}
 # printed or passed as arguments.
 secret() {
 	if [ -e "secrets/$1" ]; then
-		if [ -n "$old" ] && [ -e "$old/secrets/$1" ] && ! cmp -s "$old/secrets/$1" "secrets/$1"; then
+		value=$(text_of "secrets/$1")
+		if [ -n "$old" ] && [ -e "$old/secrets/$1" ] && [ "$value" != "$(text_of "$old/secrets/$1")" ]; then
 			die "secrets/$1 already exists and differs from $old/secrets/$1: use a newly unpacked bundle"
 		fi
 	else
-		openssl rand -hex 24 >"secrets/$1.new"
-		mv "secrets/$1.new" "secrets/$1"
+		value=$(openssl rand -hex 24)
 	fi
-	if ! grep -Eqx '[A-Za-z0-9_-]{16,128}' "secrets/$1" || [ "$(wc -l <"secrets/$1")" -ne 1 ]; then
-		die "secrets/$1 must be one line of 16 to 128 letters, digits, _ or -"
+	if ! printf %s "$value" | tr '\n' ' ' | grep -Eqx '[A-Za-z0-9_-]{16,128}'; then
+		die "secrets/$1 must be one line of 16 to 128 letters, digits, _ or -: save only the password there, without quotes or a label"
 	fi
+	echo "$value" >"secrets/$1.new"
+	mv "secrets/$1.new" "secrets/$1"
 }
 
 # add FILE: writes standard input to a host's file.

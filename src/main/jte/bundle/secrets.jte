@@ -14,6 +14,10 @@ In a clone, restore `secrets/`, and run `sh prepare.sh` before anything else. Th
 
 If git already tracks secrets, `prepare.sh` prints the command that removes them. They stay in the history, so replace them too.
 
+## Start another cluster
+
+A copy of this folder has this cluster's passwords and keys, so `prepare.sh` refuses to use them for a cluster with another name. For staging or any other cluster, unpack its own zip into a new folder. You can also copy `answers.yaml`, give it another cluster name and other addresses, and run the advisor's `bundle answers.yaml --output NEW_FOLDER`.
+
 ## If a host refuses
 
 Installing the wrong passwords or CAs would lock the hosts out of their own cluster. Before it accepts any file, each host therefore compares the secrets in your folder with its own. It accepts a new secret only if its current one is recorded in `secrets/replaced/`. If a host refuses, none of its files have changed. Find your case below, and then repeat the installation.
@@ -33,7 +37,7 @@ Installing the wrong passwords or CAs would lock the hosts out of their own clus
 
 ## Recover lost secrets
 
-The hosts have the secrets${cluster.tls() ? ", apart from the CAs' keys" : ""}. PostgreSQL keeps running during these steps${backups ? ", and your backups stay readable" : ""}. Every host must be up. Start in a clone with the installed `answers.yaml`, and keep whatever is left of `secrets/`.
+The hosts have the secrets${cluster.tls() ? ", apart from the CAs' keys" : ""}. PostgreSQL keeps running during these steps${backups ? ", and your backups stay readable" : ""}. If you can't start one of the hosts, read [If a host is dead](#if-a-host-is-dead) first. Start in a clone with the installed `answers.yaml`, and keep whatever is left of `secrets/`.
 
 @if(!ansible && !cluster.plan().inventory().databaseRoles().isEmpty())
 No host has a file with your additional roles' passwords. First copy each from its application to `secrets/roles/NAME`. If one is gone, delete its line from `secrets.list`. You then get a new one, which you set with `\password NAME` in psql.
@@ -63,6 +67,7 @@ If that says that a CA has no key, [replace the CAs](${ansible ? "OPERATIONS.md"
 @endif
 Finally, back up `secrets/`, and commit `secrets.list`.
 
+@template.bundle.secrets_dead_host(cluster = cluster)
 ### If answers.yaml is lost too
 
 Look for the zip, or for `generated-from.yaml`, which has the same answers. Otherwise, answer the questions again for the same design, with the cluster's name, hosts and addresses. `${cluster.platform().paths().patroni()}` on a database host has them, and its comments name the answers behind its settings.${cluster.tls() ? " If the certificates were signed elsewhere, save their root as `requests/ca.crt`." : ""}

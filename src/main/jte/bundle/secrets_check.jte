@@ -25,6 +25,9 @@ describe_secrets() {
 	[ ! -e "$1/replaced" ] || cat "$1/replaced"
 	@if(tls)
 	for name in host etcd; do certificates_in "$1/etc/pg-ha/tls/$name.pem" | sed "s/^/$name.pem:/"; done
+	for file in "$1/etc/pg-ha/tls"/*.pem "$1/etc/pg-ha/tls"/*.crt; do
+		[ ! -e "$file" ] || grep -q '^-----BEGIN CERTIFICATE-----' "$file" || echo "unreadable:$(basename "$file")"
+	done
 	@endif
 }
 
@@ -73,6 +76,11 @@ revives_a_ca() {
 # check_secrets DESCRIPTION: this host only gives up a secret that the folder has in secrets/replaced.
 check_secrets() {
 	offered=$(echo "$1" | tr ' ' '\n') foreign=
+	@if(tls)
+	for name in $(echo "$offered" | sed -n 's/^unreadable://p'); do
+		complain "this host's new $name has no certificate in PEM format: run sh prepare.sh on your machine, which replaces the file or says how to convert it"
+	done
+	@endif
 	serves_a_cluster || return 0
 	foreign=$(secret_sums /etc | while IFS=: read -r name sum; do
 		if offers "$name:$sum" || offers "replaced:$sum"; then continue; fi

@@ -1,15 +1,36 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
+start_anew="For a new cluster, unpack its zip into a new folder, or run the advisor's bundle answers.yaml --output NEW_FOLDER. Then run sh prepare.sh there."
+
 # lasting FOLDER: names its secrets that can't be derived from others, apart from those of a change in progress.
 lasting() (
 	cd "$1/secrets"
 	for name in ${cluster.secretNames()} roles/* ca.pem etcd-ca.pem etcd-ca-second.pem backup-passphrase *-database.pem *-repository.pem s3-key s3-secret s3-ca.crt etcd/*; do
 		case $name in *.new) ;; *) [ ! -s "$name" ] || echo "$name" ;; esac
-	done | LC_ALL=C sort
+	done | sort
 )
 
 list_secrets() {
-	{ echo "# The files that secrets/ must have. prepare.sh writes this list. Keep it in git."; lasting .; } >secrets/list.new
+	{ echo "# cluster ${cluster.name()}: the files that secrets/ must have. prepare.sh writes this list. Keep it in git."; lasting .; } >secrets/list.new
 	mv secrets/list.new secrets.list
+}
+
+# owners FOLDER: names the clusters that its secrets were made for. Earlier releases recorded none.
+owners() {
+	[ ! -e "$1/secrets/cluster" ] || text_of "$1/secrets/cluster"
+	[ ! -e "$1/secrets.list" ] || text_of "$1/secrets.list" | sed -n 's/^# cluster \([^:]*\):.*/\1/p'
+}
+
+# With the same secrets, whoever runs a test cluster could log in to production and read its backups.
+refuse_other_cluster() {
+	for owner in $(owners .); do
+		[ "$owner" = ${cluster.name()} ] || die "secrets/ or secrets.list belongs to the cluster $owner, but these files are for ${cluster.name()}, which needs its own secrets.
+$start_anew
+If $owner was never installed, you can instead delete secrets/ and secrets.list here, and run sh prepare.sh again."
+	done
+	[ -n "$old" ] || return 0
+	for owner in $(owners "$old"; sed -n 's/^scope: "*\([^" ]*\).*/\1/p' "$old"/hosts/*/etc/patroni/*.yml 2>/dev/null); do
+		[ "$owner" = ${cluster.name()} ] || die "$old belongs to the cluster $owner, but these files are for ${cluster.name()}, which needs its own secrets: run sh prepare.sh without --from"
+	done
 }
 
 # Recognises the procedures in the guides that delete a secret to replace it. They start in a folder that had it.
@@ -24,16 +45,12 @@ deleted_on_purpose() {
 
 # require_listed PATTERN: a new value for a listed secret would lock out the hosts or the applications.
 require_listed() {
-	missing=$({
-		cat secrets.list "@raw${old:-.}@endraw/secrets.list" 2>/dev/null || :
-		# Earlier releases wrote no list.
-		[ ! -e "$first/patroni_env.conf" ] || printf '%s\n' ${cluster.secretNames()}
-	} | tr -d '\r' | grep "$1" | sort -u | while read -r name; do
+	missing=$(cat secrets.list "@raw${old:-.}@endraw/secrets.list" 2>/dev/null | tr -d '\r' | grep "$1" | sort -u | while read -r name; do
 		[ -s "secrets/$name" ] || [ -s "@raw${old:-.}@endraw/secrets/$name" ] || deleted_on_purpose "$name" || echo "  secrets/$name"
 	done)
 	[ -z "$missing" ] || die "this cluster already has these secrets, but this folder lacks them:
 $missing
 Copy secrets/ from your backup, or from the folder that last changed the cluster. Without a copy, see 'Recover lost secrets' in SECRETS.md.
 If the cluster doesn't use one of them, delete its line from secrets.list.
-To start a new cluster from these files, delete secrets.list in a fresh clone. Then enter its own name and addresses in answers.yaml, and run the advisor's bundle command."
+$start_anew"
 }

@@ -20,7 +20,7 @@ Then find your symptom below, or [replace a failed host](OPERATIONS.md#replace-a
 
 ## ${cluster.single() ? "Common causes" : "Ten common causes"}
 
-Unless stated otherwise, run the SQL on the leader. To open a session, run this command as root: `su postgres -c "psql -p 5432 ${cluster.database()}"`.
+Unless stated otherwise, run the SQL on the leader. To open a session, run this command as root: `runuser -u postgres -- psql -p 5432 ${cluster.database()}`.
 
 @if(!cluster.single())
 ### 1. After a switchover, writes fail with `cannot execute INSERT in a read-only transaction`

@@ -17,6 +17,8 @@ EnvironmentFile=-/etc/default/etcd-join
 @endif
 @template.host.load_firewall(host = host)# etcd doesn't report itself as ready until it has a quorum. Don't let systemd time out before then.
 TimeoutStartSec=infinity
+# Members never use a proxy, even if systemd sets one for all services.
+Environment=NO_PROXY=*
 Restart=always
 RestartSec=1
 # The kernel should kill etcd last when memory runs out, because without etcd the leader loses its

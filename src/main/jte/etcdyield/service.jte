@@ -8,6 +8,8 @@ ConditionPathExists=!${host.postgresDataDir()}/standby.signal
 [Service]
 Type=oneshot
 User=etcd
+# etcdctl must not use a proxy that systemd sets for all services.
+Environment=NO_PROXY=*
 ExecStart=/usr/local/sbin/pg-ha-etcd-yield
 TimeoutStartSec=30
 # This service runs every 15 s, so log only actual changes.

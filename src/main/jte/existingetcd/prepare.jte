@@ -12,12 +12,18 @@ for pair in "username password" "password username" "client.crt client.key" "cli
 	[ ! -e "secrets/etcd/${pair% *}" ] || [ -s "secrets/etcd/${pair#* }" ] || die "secrets/etcd/${pair% *} also needs secrets/etcd/${pair#* }"
 	@endraw
 done
-for name in ca.crt client.crt; do
-	[ ! -e "secrets/etcd/$name" ] || openssl x509 -in "secrets/etcd/$name" -noout 2>/dev/null || die "secrets/etcd/$name is not a PEM certificate"
+for name in username password; do
+	[ ! -e "secrets/etcd/$name" ] || [ "$(tr -cd '\000' <"secrets/etcd/$name" | wc -c)" -eq 0 ] ||
+		die "secrets/etcd/$name is saved as UTF-16. To convert it, run this in $(pwd), and repeat your command:
+  iconv -f UTF-16 -t UTF-8 secrets/etcd/$name >secrets/new && mv secrets/new secrets/etcd/$name"
 done
+etcd_ca='' etcd_client=''
+[ ! -e secrets/etcd/ca.crt ] || etcd_ca=$(pem_certificates secrets/etcd/ca.crt)
 if [ -e secrets/etcd/client.key ]; then
-	[ "$(openssl pkey -in secrets/etcd/client.key -passin pass: -pubout 2>&1)" = "$(openssl x509 -in secrets/etcd/client.crt -noout -pubkey)" ] ||
-		die "secrets/etcd/client.key has a passphrase or does not match client.crt"
+	etcd_client=$(pem_key secrets/etcd/client.key && pem_certificates secrets/etcd/client.crt)
+	echo "$etcd_client" >secrets/new
+	is_pair secrets/new || die "secrets/etcd/client.key does not match the first certificate in client.crt: save the matching files, with the client's certificate first"
+	rm secrets/new
 fi
 
 # etcd_login NAME: prints the file's first line in double quotes, escaped as both systemd and the shell expect.
@@ -33,6 +39,6 @@ for host in ${cluster.databaseNames()}; do
 		[ ! -e secrets/etcd/ca.crt ] || echo PATRONI_ETCD3_CACERT=/etc/patroni/etcd/ca.crt
 		[ ! -e secrets/etcd/client.crt ] || echo PATRONI_ETCD3_CERT=/etc/patroni/etcd/client.pem
 	} >"$folder/environment"
-	{ echo "# etcd's CA, if it has its own."; [ ! -e secrets/etcd/ca.crt ] || cat secrets/etcd/ca.crt; } >"$folder/ca.crt"
-	{ echo "# Patroni's certificate for etcd, if it needs one."; [ ! -e secrets/etcd/client.crt ] || awk 1 secrets/etcd/client.key secrets/etcd/client.crt; } >"$folder/client.pem"
+	{ echo "# etcd's CA, if it has its own."; [ -z "$etcd_ca" ] || echo "$etcd_ca"; } >"$folder/ca.crt"
+	{ echo "# Patroni's certificate for etcd, if it needs one."; [ -z "$etcd_client" ] || echo "$etcd_client"; } >"$folder/client.pem"
 done

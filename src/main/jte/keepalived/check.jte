@@ -8,12 +8,12 @@
 !{var pooled = host.addOns().pooled() && host.platform().installed();}
 #!/bin/sh
 # Tells Keepalived whether this host can have the VIP. To try it, use the command in keepalived.conf.
+@template.host.locale()
 @if(host.direct() || host.entryOnDatabaseHosts())
 @if(host.tls())
 # -k skips certificate verification. An expired certificate must not cause all hosts to give up the VIP
 # at the same time.
 @endif
-#
 # A refusal counts at once (curl exits with 22). Silence gets a second try, because the server might just be busy (28),
 # or systemd might be restarting Patroni while PostgreSQL keeps running.
 @if(host.platform().keepalivedOverlapsChecks())

@@ -5,6 +5,7 @@
 #   pg-ha-keep-vip          adds the setting if networkd manages the interface. Prints what it did
 #   pg-ha-keep-vip check    fails if the setting is needed and missing
 set -eu
+@template.host.locale()
 umask 022
 
 systemctl is-active --quiet systemd-networkd.service || exit 0

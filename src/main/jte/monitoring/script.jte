@@ -12,6 +12,7 @@
 #   pg-ha-metrics setup    on the leader: creates the role for the PostgreSQL exporter
 @endif
 set -u
+@template.host.locale()
 export PATH=/usr/local/sbin:/usr/sbin:/usr/bin
 cd /
 

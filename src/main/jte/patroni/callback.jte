@@ -5,6 +5,7 @@
 #   ${StrictMode.CALLBACK} DATA_DIR ACTION ROLE CLUSTER
 # Clones, rewinds, restores and upgrades replace postgresql.base.conf, so adding the line once isn't enough.
 set -eu
+@template.host.locale()
 cd "$1"
 # The line is also in backups. It has no effect on hosts without that file.
 line="include_if_exists '${StrictMode.SETTING}'"

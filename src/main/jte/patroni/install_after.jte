@@ -10,6 +10,7 @@ case $said in
 *reloaded*)
 	sleep ${host.view().plan().patroni().loopWait() + 2}
 	pg-ha-certificates shown >/dev/null 2>&1 || systemctl reload patroni
+	within 60 pg-ha-certificates shown 5432 8008 || die "Patroni or PostgreSQL doesn't answer with its certificate: see journalctl -u patroni, and run install.sh again"
 	;;
 esac
 @endif

@@ -19,6 +19,7 @@ fi
 # Only PostgreSQL can check values such as a time zone. It reads no other setting and starts no server here.
 ${host.platform().binDir()}/postgres -C port -D / --config-file=/dev/null@for(var own : host.plan().inventory().ownSettings()) \
 	-c ${host.shell(own.name() + "=" + own.value())}@endfor >/dev/null || exit 1
+@template.patroni.named_files(host = host)
 @endif
 @for(String library : Extensions.names(host.plan()))
 if [ ! -f ${host.platform().binDir().replace("/bin", "/lib")}/${library}.so ]; then

@@ -82,7 +82,7 @@ Without `really=yes`, the command shows how old the standby's data is. Commits t
 @endif
 ## Bring the lost site back
 
-Restore the link between the sites before you let applications reach the lost one. Within seconds of seeing the other site, the lost one becomes read-only and turns on maintenance mode. Until then, it accepts writes. Copy out any missing rows that you need, with `su postgres -c psql` on the old leader. Then run:
+Restore the link between the sites before you let applications reach the lost one. Within seconds of seeing the other site, the lost one becomes read-only and turns on maintenance mode. Until then, it accepts writes. Copy out any missing rows that you need, with `runuser -u postgres -- psql` on the old leader. Then run:
 
     ansible-playbook promote.yml -e to=second -e rejoin=rewind -e really=yes
 

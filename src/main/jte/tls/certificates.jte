@@ -11,11 +11,14 @@
 #   pg-ha-certificates          fails if a certificate is expired, untrusted, world-readable or invalid for this host,
 #                               or doesn't match its key. Also lists certificates that expire within 30 days
 #   pg-ha-certificates soon     also fails if a certificate expires within 30 days. Run daily by pg-ha-certificates.timer
-#   pg-ha-certificates shown    also checks that each service uses its current certificate, since some need a reload first
+#   pg-ha-certificates shown    also checks that each service uses its current certificate, since some need a reload first.
+#                               Add ports to check only those services
 #   pg-ha-certificates use      also restarts Patroni if only that makes it trust a new CA. Run by site.yml
 set -u
-
+@template.host.locale()
 verb=@raw${1:-}@endraw
+[ $# -eq 0 ] || shift
+ports=$*
 soon=2592000
 status=0
 complain() {
@@ -42,6 +45,7 @@ look() {
 	*0) ;;
 	*) complain "$file contains a key that every user on this host can read: run chmod o= $file" ;;
 	esac
+	grep -q '^-----BEGIN CERTIFICATE-----' "$file" || complain "$file has no certificate in PEM format: run sh prepare.sh and site.yml"
 	[ "$(openssl pkey -in "$file" -pubout 2>&1)" = "$(openssl x509 -in "$file" -noout -pubkey 2>&1)" ] ||
 		complain "$file: the key does not match the certificate"
 	for purpose in sslserver sslclient; do
@@ -68,15 +72,11 @@ look() {
 	esac
 }
 
-# shows FILE PORT [OPTION...]: complains if the service on that port uses a different certificate from the one in the file.
-shows() {
-	file=$1
-	port=$2
-	shift 2
-	there=$(timeout 5 openssl s_client -connect "${host.address()}:$port" "$@" </dev/null 2>/dev/null |
-		openssl x509 -noout -fingerprint -sha256 2>&1)
-	[ "$there" = "$(openssl x509 -in "$file" -noout -fingerprint -sha256)" ] ||
-		complain "the service on port $port does not use the certificate in $file: reload the service"
+@template.tls.shows(address = host.address())
+# uses FILE PORT [OPTION...]: complains unless that service shows the certificate, or its port wasn't asked for.
+uses() {
+	case " @raw${ports:-$2}@endraw " in *" $2 "*) ;; *) return ;; esac
+	said=$(shows "$@" 2>&1) || complain "$said: reload the service"
 }
 
 @for(Certificate certificate : certificates)
@@ -85,15 +85,15 @@ look ${certificate.authority()} ${certificate.file()} ${String.join(" ", certifi
 if [ "$verb" = shown ]; then
 	:
 	@if(host.postgresql())
-	shows ${TlsFiles.HOST} ${Ports.POSTGRESQL} -starttls postgres
-	shows ${TlsFiles.HOST} ${Ports.PATRONI}
+	uses ${TlsFiles.HOST} ${Ports.POSTGRESQL} -starttls postgres
+	uses ${TlsFiles.HOST} ${Ports.PATRONI}
 	@endif
 	@if(host.is(Role.PGBOUNCER))
-	shows ${TlsFiles.HOST} ${Ports.PGBOUNCER} -starttls postgres
+	uses ${TlsFiles.HOST} ${Ports.PGBOUNCER} -starttls postgres
 	@endif
 	@if(host.is(Role.ETCD))
-	shows ${TlsFiles.ETCD} ${Ports.ETCD_CLIENT}
-	shows ${TlsFiles.ETCD} ${Ports.ETCD_PEER}
+	uses ${TlsFiles.ETCD} ${Ports.ETCD_CLIENT}
+	uses ${TlsFiles.ETCD} ${Ports.ETCD_PEER}
 	@endif
 fi
 @if(host.postgresql())

@@ -14,8 +14,9 @@
 # If certificates are signed externally, there is no ca.pem, and hosts trust requests/ca.crt.
 elsewhere=
 awaited=
-# Names your own CA if this run has just added it, so that no host can be using it.
-added=
+# The hosts' services refuse SHA-1 signatures and RSA keys below 2048 bits. LibreSSL can't check that.
+strength=
+case $(openssl version) in OpenSSL*) strength="-auth_level 2" ;; esac
 underway=$(find secrets${cluster.second() ? "/" : ""} -maxdepth 1 -name '*.key')
 if [ -n "$old" ] && [ -e "$old/requests/ca.crt" ] && [ ! -e requests ]; then
 	mkdir requests
@@ -32,16 +33,28 @@ elif [ "$verb" = --drop-ca ] && ! exists secrets/*ca.old.pem && exists secrets/*
 	die "the new CAs are not in use yet: run ${useCa} first"
 fi
 
+# try_yours: writes the CA that you supply to secrets/trial/ca.pem. Stops unless the hosts would accept what it signs.
+try_yours() {
+	trap 'rm -rf secrets/trial' EXIT
+	mkdir -p secrets/trial
+	{ pem_key "$yours/ca.key"; pem_certificates "$yours/ca.crt"; } >secrets/trial/ca.pem
+	is_pair secrets/trial/ca.pem ||
+		die "$yours/ca.key does not match the first certificate in $yours/ca.crt: put the CA's own certificate first, then its issuers, ending with the root"
+	root_of secrets/trial/ca.pem >secrets/trial/ca.crt
+	!{var sample = Certificate.of(cluster.plan()).stream().filter((one) -> one.authority().equals(TlsFiles.AUTHORITY)).findFirst().orElseThrow();}
+	issue secrets/trial/host trial/ca ${sample.host()} ${sample.subjects()}
+	fits secrets/trial/host.new trial/ca ${sample.subjects()} ||
+		die "the hosts would reject certificates from $yours/ca.crt. It needs a valid CA with the key usage keyCertSign, followed by its issuers and the root. The check said: $refused"
+}
+
+# is_yours FILE: succeeds if that generation is the CA that you supply.
+is_yours() { has_key "$1" && [ "$(certificates_in "$1")" = "$(certificates_in secrets/trial/ca.pem)" ]; }
+
 # new_authority FILE NAME: creates a CA that is valid for ten years, or copies the CA that you
 # supply.
 new_authority() {
 	if [ -n "$yours" ] && [ "$2" = "${cluster.name()} ca" ]; then
-		cat "$yours/ca.key" "$yours/ca.crt" >"$1.new"
-		[ "$(openssl pkey -in "$1.new" -pubout)" = "$(openssl x509 -in "$1.new" -noout -pubkey)" ] || {
-			rm "$1.new"
-			die "$yours/ca.key does not match the first certificate in $yours/ca.crt"
-		}
-		mv "$1.new" "$1"
+		copy secrets/trial/ca.pem "$1"
 		return
 	fi
 	self_signed "$1" "/O=${cluster.name()}/CN=$2 $(openssl rand -hex 4)" \
@@ -64,11 +77,13 @@ authority() {
 			[ ! -e "$old/secrets/$file" ] || { cp "$old/secrets/$file" secrets/new && mv secrets/new "secrets/$file"; }
 		done
 	fi
+	for file in "$1.next.pem" "$1.old.pem" "$1.pem"; do check_restored "secrets/$file"; done
 	# Copying a newer secrets/ over an older one leaves the files of finished steps behind.
 	! cmp -s "secrets/$1.next.pem" "secrets/$1.pem" || rm "secrets/$1.next.pem"
 	if [ "$1" = ca ] && [ -n "$elsewhere" ]; then
 		[ -e requests/ca.crt ] || return 0
-		{ awk 1 requests/ca.crt; [ ! -e secrets/ca.pem ] || root_of secrets/ca.pem; } >secrets/ca.new
+		pem_certificates requests/ca.crt >/dev/null
+		{ blocks CERTIFICATE requests/ca.crt; [ ! -e secrets/ca.pem ] || root_of secrets/ca.pem; } >secrets/ca.new
 		for root in $(certificates_in secrets/ca.crt); do
 			certificates_in secrets/ca.new | grep -qxF "$root" || retire "$root"
 		done
@@ -80,9 +95,12 @@ authority() {
 		! exists "secrets/$1.crt" "@raw${old:-.}@endraw/secrets/$1.crt" ||
 			die "secrets/$1.pem, this cluster's CA key, is missing: restore it, or see 'Recover lost secrets' in SECRETS.md"
 		new_authority "secrets/$1.pem" "${cluster.name()} $1"
-		[ -z "$yours" ] || [ "$1" != ca ] || added=ca
-	elif [ "$verb" = --new-ca ] ||
-		{ [ "$verb" = --ca ] && [ "$1" = ca ] && ! cat "$yours/ca.key" "$yours/ca.crt" | cmp -s - secrets/ca.pem; }; then
+	elif [ "$verb" = --new-ca ] || { [ "$verb" = --ca ] && [ "$1" = ca ] && ! is_yours secrets/ca.pem; }; then
+		# A corrected CA replaces the one that is waiting.
+		if [ "$verb" = --ca ] && ! is_yours secrets/ca.next.pem; then
+			retire "$(certificates_in secrets/ca.next.pem)"
+			set_aside ca.next.pem
+		fi
 		[ -e "secrets/$1.next.pem" ] || new_authority "secrets/$1.next.pem" "${cluster.name()} $1"
 		echo "secrets/$1.next.pem is now trusted but not yet used for signing: next, run ${useCa}"
 	elif [ "$verb" = --use-ca ] && [ -e "secrets/$1.next.pem" ]; then
@@ -101,8 +119,11 @@ authority() {
 # fits FILE AUTHORITY NAMES: succeeds if the certificate is valid for these names and passes the same checks that the
 # hosts run.
 fits() {
+	refused="it has no certificate in PEM format for its key"
+	is_pair "$1" || return 1
 	for purpose in sslserver sslclient; do
-		refused=$(openssl verify -x509_strict -purpose "$purpose" -untrusted "$1" -CAfile "secrets/$2.crt" "$1" 2>&1) || return 1
+		# shellcheck disable=SC2086 # two words or none
+		refused=$(openssl verify $strength -x509_strict -purpose "$purpose" -untrusted "$1" -CAfile "secrets/$2.crt" "$1" 2>&1) || return 1
 	done
 	refused="it is not valid for all of $3"
 	for name in $(echo "$3" | tr , ' '); do
@@ -130,11 +151,12 @@ request() {
 		awaited="$awaited $signed"
 		return
 	fi
-	cat "$key" "$signed" >"$2.new"
-	[ "$(openssl pkey -in "$key" -pubout)" = "$(openssl x509 -in "$signed" -noout -pubkey)" ] ||
-		die "$signed does not match requests/$1.csr: have that request signed"
-	fits "$2.new" ca "$3" || die "$signed can't be used: $refused"
-	mv "$2.new" "$2"
+	pem_certificates "$signed" >/dev/null
+	{ cat "$key"; blocks CERTIFICATE "$signed"; } >secrets/new
+	is_pair secrets/new || die "the first certificate in $signed does not match requests/$1.csr: have that request signed, and put its certificate before any intermediate ones"
+	fits secrets/new ca "$3" ||
+		die "$signed can't be used. It needs server and client authentication, every name in the request, SHA-256 or better, and any intermediate certificates up to the root in requests/ca.crt. The check said: $refused"
+	mv secrets/new "$2"
 	copy "$2" "$saved"
 	rm "$key" "$signed" "requests/$1.csr"
 	echo "made $2"
@@ -154,7 +176,7 @@ moment() {
 # expire after 13 months.
 made_here() {
 	case $(openssl x509 -in "secrets/$1.pem" -noout -subject -nameopt RFC2253) in
-	*"CN=${cluster.name()} $1 "*",O=${cluster.name()}") ;;
+	*"CN=${cluster.name()} @raw${1%.next}@endraw "*",O=${cluster.name()}") ;;
 	*) return 1 ;;
 	esac
 }
@@ -171,6 +193,20 @@ ours() {
 		root_of secrets/ca.pem | openssl verify -untrusted "$1" -CAfile /dev/stdin "$1" >/dev/null 2>&1
 }
 
+# issue FILE AUTHORITY HOST NAMES: writes a new key and its signed certificate to FILE.new.
+issue() {
+	new_key "$1.new"
+	openssl req -new -key "$1.new" -subj "/O=${cluster.name()}/CN=$3" -out "$1.request"
+	printf '%s\n' basicConstraints=critical,CA:FALSE keyUsage=critical,digitalSignature extendedKeyUsage=serverAuth,clientAuth \
+		subjectKeyIdentifier=hash authorityKeyIdentifier=keyid "subjectAltName=$4" >"$1.extensions"
+	if made_here "$2"; then
+		sign "$1" -cert "secrets/$2.pem" -keyfile "secrets/$2.pem" -startdate "$(moment "secrets/$2.pem" -startdate)" -enddate "$(moment "secrets/$2.pem" -enddate)"
+	else
+		sign "$1" -cert "secrets/$2.pem" -keyfile "secrets/$2.pem" -startdate "$yesterday" -days 397
+	fi
+	issuers_of "secrets/$2.pem" >>"$1.new"
+}
+
 # certificate HOST PATH AUTHORITY NAMES: writes a key and certificate to one file, unless a valid
 # file already exists.
 certificate() {
@@ -180,6 +216,7 @@ certificate() {
 	saved=secrets/certificates/$1-$(basename "$2")
 	[ -e "$saved" ] || copy "$file" "$saved"
 	[ -e "$saved" ] || copy "@raw${old:-.}@endraw/$file" "$saved"
+	[ ! -e "$saved" ] || { text_of "$saved" >"$saved.new" && mv "$saved.new" "$saved"; }
 	copy "$saved" "$file"
 	# The local CA keeps signing until the first externally signed certificates arrive.
 	if [ "$3" = ca ] && [ -n "$elsewhere" ] && { [ "$verb" = --csr ] || ! ours "$file"; }; then
@@ -191,27 +228,26 @@ certificate() {
 		fi
 		return
 	fi
-	if ! has_key "secrets/$3.pem"; then
-		if [ "$verb" != --renew ] && fits "$file" "$3" "$4"; then return; fi
-		die "$1 needs a new certificate, but secrets/$3.pem has no key: first replace the CAs, with the answers.yaml that is installed"
-	fi
-	case $verb in
-	--renew | --*ca) ;;
-	*) [ ! -e "$file" ] || ! fits "$file" "$3" "$4" || ! lasts "$file" "$3" || return 0 ;;
-	esac
-	new_key "$file.new"
-	openssl req -new -key "$file.new" -subj "/O=${cluster.name()}/CN=$1" -out "$file.request"
-	printf '%s\n' basicConstraints=critical,CA:FALSE keyUsage=critical,digitalSignature extendedKeyUsage=serverAuth,clientAuth \
-		subjectKeyIdentifier=hash authorityKeyIdentifier=keyid "subjectAltName=$4" >"$file.extensions"
-	if made_here "$3"; then
-		sign "$file" -cert "secrets/$3.pem" -keyfile "secrets/$3.pem" -startdate "$(moment "secrets/$3.pem" -startdate)" -enddate "$(moment "secrets/$3.pem" -enddate)"
+	signer=$3
+	if has_key "secrets/$3.pem"; then
+		case $verb in
+		--renew | --*ca) ;;
+		*) [ ! -e "$file" ] || ! fits "$file" "$3" "$4" || ! lasts "$file" "$3" || return 0 ;;
+		esac
+	elif [ "$verb" != --renew ] && fits "$file" "$3" "$4"; then
+		return
+	elif [ "$verb" != --renew ] && has_key "secrets/$3.next.pem"; then
+		# The CAs can only be replaced in a whole cluster, so the next CA signs for a dead host's replacement.
+		signer=$3.next
+	elif [ "$verb" = --recover ]; then
+		echo "$1 has no $(basename "$2"). If that host is dead, continue with 'If a host is dead' in SECRETS.md. Otherwise, copy its secrets too, and repeat this command"
+		return
 	else
-		sign "$file" -cert "secrets/$3.pem" -keyfile "secrets/$3.pem" -startdate "$yesterday" -days 397
+		die "$1 needs a new certificate, but secrets/$3.pem has no key: first replace the CAs, with the answers.yaml that is installed. If that host is dead, see 'If a host is dead' in SECRETS.md"
 	fi
-	issuers_of "secrets/$3.pem" >>"$file.new"
+	issue "$file" "$signer" "$1" "$4"
 	fits "$file.new" "$3" "$4" || {
 		rm "$file.new"
-		[ "$added" != "$3" ] || die "hosts would reject certificates signed by secrets/$3.pem. To use another CA, remove secrets/$3.* first. $refused"
 		die "the new certificate for $1 failed its check with $(openssl version). Keep secrets/$3.pem, because a running cluster needs it. The check said: $refused"
 	}
 	mv "$file.new" "$file"
@@ -237,6 +273,7 @@ certificates="
 	hosts/${certificate.host()}${certificate.file()}
 @endfor
 "
+[ -z "$yours" ] || try_yours
 authority ca host.pem
 @if(!cluster.existingEtcd())
 authority ${cluster.ofSite("etcd-ca")} etcd.pem

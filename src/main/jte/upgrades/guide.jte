@@ -89,7 +89,7 @@ The upgrade and the rollback each end with a full backup. `restore.yml` can't go
 | problem | what to do |
 |---|---|
 | The new version rejects the schema | Fix the reported object. If an extension fails only because its settings are missing from the test cluster, add `-e try_schema=no`. |
-| `unrecognized parameter "pg_attver"` | The target's minor release is too old. For example, 18.6 can't read a schema from 17.12, which came out later. Install the latest minor release. |
+| `unrecognized parameter "pg_attver"` | The target's minor release is too old. For example, 18.6 can't read a schema from 17.12, which came out later. Install the latest minor release, in that case 18.7 or later. |
 | `pg_upgrade` fails | The playbook restarts the old version with all its data. Fix the reported problem and try again. |
 | The playbook is interrupted | Run the same command again. |
 | You want to stop the upgrade | Press Ctrl-C and run `ansible-playbook upgrade.yml -e cancel=yes`. This restarts the old version with all its data. Once the hosts point at the new version, the playbook tells you to [roll back](#roll-back) instead. |

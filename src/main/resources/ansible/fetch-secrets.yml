@@ -1,5 +1,6 @@
 # Copies the hosts' passwords and certificates into hosts/, and changes nothing on the hosts. See SECRETS.md.
 #   ansible-playbook fetch-secrets.yml && sh prepare.sh --recover
+# To leave out a dead host, add --limit '!HOST'.
 - name: Look for unfinished operations
   ansible.builtin.import_playbook: plays/guard.yml
   vars:
@@ -28,9 +29,10 @@
       no_log: true
       when: pg_ha_paths | length > 0
 
+    # With -m, the copies get the current time. prepare.sh then prefers them to a dead host's leftovers.
     - name: Save them in this folder
       ansible.builtin.command:
-        argv: "{{ ['sh', '-c', 'openssl base64 -d | tar -xzof - \"$@\"', 'save'] + pg_ha_paths }}"
+        argv: "{{ ['sh', '-c', 'openssl base64 -d | tar -xzmof - \"$@\"', 'save'] + pg_ha_paths }}"
         chdir: "{{ root_of_files }}"
         stdin: "{{ pg_ha_secrets.stdout | string }}"
       vars:

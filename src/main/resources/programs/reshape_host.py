@@ -373,7 +373,8 @@ STEPS: dict[str, Callable[[Json, str], None]] = {
 if __name__ == "__main__":
     if len(sys.argv) != 4 or sys.argv[1] not in STEPS:
         sys.exit(__doc__)
-    os.environ.update(LC_ALL="C.UTF-8", LANGUAGE="", PATH=f"/usr/local/sbin:/usr/sbin:/sbin:{os.environ['PATH']}")
+    os.environ.update(LC_ALL="C.UTF-8", LANGUAGE="", NO_PROXY="*")
+    os.environ["PATH"] = f"/usr/local/sbin:/usr/sbin:/sbin:{os.environ['PATH']}"
     try:
         STEPS[sys.argv[1]](json.loads(base64.b64decode(sys.argv[2])), sys.argv[3])
     except Failure as failure:

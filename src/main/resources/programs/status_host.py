@@ -240,7 +240,7 @@ def probes(topology: Json) -> dict[str, Callable[[], object]]:
     if "keepalived" in here["roles"]:
         found["keepalived"] = lambda: keepalived(here["name"])
     if "etcd" in here["roles"]:
-        health = (etcd["command"], "--command-timeout=3s", f"--endpoints={etcd['url']}", "endpoint", "health")
+        health = shlex.split(f"{etcd['command']} --command-timeout=3s --endpoints={etcd['url']} endpoint health")
         found["etcd"] = lambda: run(*health) is not None
         found["etcd_data"] = lambda: any(Path("/var/lib/etcd", topology["cluster"]).glob("member/wal/*.wal"))
     if "postgresql" in here["roles"]:

@@ -3,6 +3,8 @@
 #   check_folder          runs the zip's checks, which must find no difference
 #   take_step new|use|drop   takes one step in replacing the CAs
 #   practise HOST TIME    restores a copy by the guide, and leaves it running
+#   recover_without HOST  recovers the secrets from the other hosts
+#   replace_dead HOST     follows steps 3 and 4 of "If a host is dead"
 #   install_repository    installs the files for a new repository
 . "$suites/quorum.sh"
 repository=$(topology "next(h['name'] for h in t['hosts'] if 'pgbackrest' in h['roles'])")
@@ -22,9 +24,9 @@ pull() {
 share() { rm -rf secrets; cp -r ~/"$1"/main-*/secrets .; }
 clone() { rm -rf ~/"$2"; pull "$1" "$2"; share "$1"; }
 
-# follow HEADING: runs the first block below that heading of SECRETS.md in a terminal.
+# follow HEADING [ADDRESS]: runs the first block below that heading of SECRETS.md in a terminal, without that host.
 follow() {
-	sed -n "/^#* $1/,/^\`\`\`\$/p" SECRETS.md | sed '1,/^```sh/d; $d' | grep . >~/block
+	sed -n "/^#* $1/,/^\`\`\`\$/p" SECRETS.md | sed '1,/^```sh/d; $d' | grep -vwF "${2:-no host}" | grep . >~/block
 	script -qefc 'bash ~/block' /dev/null </dev/null
 }
 
@@ -75,6 +77,41 @@ recover_secrets() {
 	[ "$(starts)" = "$before" ]
 	PGSSLROOTCERT=~/lost.crt refused 'certificate verify failed' sql 'SELECT 1'
 	cp -r secrets ~/new/*/
+}
+
+# The first host is the one that recovery used to depend on.
+recover_with_a_dead_host() {
+	local before dead=$any any name step
+	cd ~/three/*/
+	within 120 whole
+	lab power-off "$dead"
+	any=$(others "$dead" | sed -n 1p)
+	within 120 sql 'CREATE TABLE IF NOT EXISTS without_a_host ()'
+	before=$(members=$(others "$dead") starts)
+	rm -rf ~/lost
+	mv ~/three ~/lost
+	pull lost three
+	start_writer
+	says "$dead has no host.pem" recover_without "$dead"
+	for name in replication rewind restapi application backup-passphrase; do cmp "secrets/$name" ~/lost/*/"secrets/$name"; done
+	sh prepare.sh --new-ca
+	cp secrets/ca.crt ~/ca.crt
+	lab replace "$dead"
+	replace_dead "$dead"
+	within 240 whole
+	for step in use drop; do take_step $step; done
+	cp secrets/ca.crt ~/ca.crt
+	check_folder
+	stop_writer 'recovery without a host, its replacement and new CAs'
+	[ "$(members=$(others "$dead") starts)" = "$before" ]
+	superuser "$dead" 'TABLE without_a_host'
+	cp -r secrets ~/new/*/
+}
+
+# dead_host_command PATTERN HOST: prints that command of the guide for this host.
+dead_host_command() {
+	sed -n '/^### If a host is dead/,/^### If answers/p' SECRETS.md >~/section
+	printed ~/section "$1" | sed "s/HOST/$2/g; s/ADDRESS/$(address "$2")/g"
 }
 
 fail_over_and_restore() {

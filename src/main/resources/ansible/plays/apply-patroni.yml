@@ -161,6 +161,19 @@
         - topology.tls
         - serve is changed
 
+    # The next member keeps its working certificate until then. PgBouncer has been reloaded before.
+    - name: Wait until this member answers with its certificate
+      ansible.builtin.command: /usr/local/sbin/pg-ha-certificates shown 5432 6432 8008
+      register: pg_ha_shown
+      until: pg_ha_shown.rc == 0
+      retries: 30
+      delay: 2
+      changed_when: false
+      when:
+        - topology.tls
+        - serve is changed
+        - "'/etc/pg-ha/tls/host.pem' in pg_ha_outdated | default([])"
+
     - name: Check whether PostgreSQL needs a restart
       ansible.builtin.command: /usr/local/sbin/pg-ha-cluster waits
       register: waits

@@ -12,9 +12,11 @@ from pg_ha.import_traps import unpublishable
 from pg_ha.servers import NAME, Server
 from pg_ha.system import Failure, run
 
-SUBSCRIPTIONS = """SELECT datname, apply_error_count + sync_error_count AS errors,
+# PostgreSQL 19 renamed the count of failed table copies.
+SUBSCRIPTIONS = """SELECT datname, apply_error_count
+        + coalesce(to_jsonb(t) ->> 'sync_error_count', to_jsonb(t) ->> 'sync_table_error_count')::bigint AS errors,
         EXISTS (SELECT FROM pg_stat_subscription WHERE subid = s.oid AND relid IS NULL AND pid IS NOT NULL) AS runs
-    FROM pg_subscription s JOIN pg_database d ON d.oid = subdbid JOIN pg_stat_subscription_stats ON subid = s.oid
+    FROM pg_subscription s JOIN pg_database d ON d.oid = subdbid JOIN pg_stat_subscription_stats t ON subid = s.oid
     WHERE s.subname = %s ORDER BY 1"""
 # A new slot waits for every transaction that has written. A prepared transaction has the process ID 0.
 BLOCKERS = """SELECT DISTINCT unnest(pg_blocking_pids(pid)) FROM pg_stat_activity

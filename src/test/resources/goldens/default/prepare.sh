@@ -15,6 +15,8 @@
 # shellcheck disable=SC2043 # A loop over the hosts or roles might run only once.
 set -eu
 umask 077
+# The tools must treat files as bytes, and letters as English ones.
+export LC_ALL=C
 # The public CAs play no part here. OpenSSL 3.0 would parse them at every call, which takes most of the time.
 export SSL_CERT_FILE=/dev/null
 
@@ -142,6 +144,77 @@ certificates_in() {
 	[ ! -e "$1" ] || awk '/END CERT/ { print text } { text = text $1 } /BEGIN CERT/ { text = "" }' "$1" | tr -d '\r'
 }
 
+# text_of FILE: prints its lines without what editors add: byte order marks, UTF-16, CR, blank lines and spaces.
+text_of() {
+	tr -d '\000\357\273\277\376\377' <"$1" | tr '\r' '\n' | awk 'NF { $1 = $1; print }'
+}
+
+# blocks LABEL FILE: prints the PEM blocks whose label matches. It also separates files that were joined without a line break.
+blocks() {
+	text_of "$2" | awk '{ gsub(/----------/, "-----\n-----") } 1' | awk "/^-----BEGIN $1-----\$/, /^-----END $1-----\$/"
+}
+
+# convert FILE FORMAT OPENSSL_ARGUMENTS: stops with the command that converts the file.
+convert() {
+	die "$1 $2. To convert it, run this in $(pwd), and repeat your command:
+  openssl $3 -in '$1' -out '$1.new' && mv '$1.new' '$1'"
+}
+
+# reads FILE OPENSSL_ARGUMENT...: succeeds if that command can read the file.
+reads() {
+	input=$1
+	shift
+	openssl "$@" -in "$input" -noout </dev/null >/dev/null 2>&1
+}
+
+is_pkcs12() { openssl asn1parse -inform DER -in "$1" 2>/dev/null | grep -q ':pkcs7-data'; }
+
+# pem_certificates FILE: prints its certificates, or stops. openssl also reads formats that the hosts' services can't.
+pem_certificates() {
+	if blocks CERTIFICATE "$1" | grep -q END && blocks CERTIFICATE "$1" | openssl crl2pkcs7 -nocrl -certfile /dev/stdin >/dev/null 2>&1; then
+		blocks CERTIFICATE "$1"
+		return
+	fi
+	for form in PEM DER; do
+		! reads "$1" pkcs7 -inform $form || convert "$1" "is a PKCS #7 bundle (.p7b)" "pkcs7 -inform $form -print_certs"
+	done
+	! is_pkcs12 "$1" || convert "$1" "is a PKCS #12 archive (.pfx)" "pkcs12 -nokeys"
+	! text_of "$1" | grep -q 'BEGIN.* REQUEST' || die "$1 is a signing request: save the certificate that your CA issues for it instead"
+	text_of "$1" | grep -q 'BEGIN CERT' || ! reads "$1" x509 -inform DER || convert "$1" "is a certificate in the binary DER format" "x509 -inform DER"
+	die "$1 has no certificate in PEM format, or a damaged one: copy it again, with every line from -----BEGIN CERTIFICATE----- to -----END CERTIFICATE-----"
+}
+
+# pem_key FILE: prints its private key, or stops.
+pem_key() {
+	! text_of "$1" | grep -q -e 'BEGIN ENCRYPTED' -e ',ENCRYPTED$' || convert "$1" "has a passphrase" pkey
+	if blocks '[A-Z ]*PRIVATE KEY' "$1" | openssl pkey -passin pass: -noout 2>/dev/null; then
+		blocks '[A-Z ]*PRIVATE KEY' "$1"
+		return
+	fi
+	! is_pkcs12 "$1" || convert "$1" "is a PKCS #12 archive (.pfx)" "pkcs12 -nocerts -nodes"
+	! reads "$1" pkey -inform DER -passin pass: || convert "$1" "is a key in the binary DER format" "pkey -inform DER"
+	die "$1 has no private key in PEM format, or a damaged one: copy it again, with every line from -----BEGIN to -----END"
+}
+
+# is_pair FILE: succeeds if its key belongs to its first certificate.
+is_pair() {
+	grep -qs '^-----BEGIN CERT' "$1" && public=$(openssl pkey -in "$1" -passin pass: -pubout 2>/dev/null) &&
+		[ "$public" = "$(openssl x509 -in "$1" -noout -pubkey 2>/dev/null)" ]
+}
+
+# check_restored FILE: tidies a key and its certificates in secrets/, or stops. A recovered CA has no key.
+check_restored() {
+	[ -e "$1" ] || return 0
+	{ blocks '[A-Z ]*PRIVATE KEY' "$1"; blocks CERTIFICATE "$1"; } >secrets/new
+	if ! openssl crl2pkcs7 -nocrl -certfile secrets/new >/dev/null 2>&1 || ! grep -q 'END CERT' secrets/new ||
+		{ grep -q 'PRIVATE KEY' "$1" && ! is_pair secrets/new; }; then
+		rm secrets/new
+		die "$1 is damaged: restore it with all of its lines. Without a copy, move it away, and see 'Recover lost secrets' in SECRETS.md"
+	fi
+	mv secrets/new "$1"
+}
+
+
 # exists FILES: succeeds if any of the files exists.
 exists() {
 	for one; do
@@ -151,17 +224,38 @@ exists() {
 }
 
 first=hosts/pg1/etc
+start_anew="For a new cluster, unpack its zip into a new folder, or run the advisor's bundle answers.yaml --output NEW_FOLDER. Then run sh prepare.sh there."
+
 # lasting FOLDER: names its secrets that can't be derived from others, apart from those of a change in progress.
 lasting() (
 	cd "$1/secrets"
 	for name in replication rewind restapi application roles/* ca.pem etcd-ca.pem etcd-ca-second.pem backup-passphrase *-database.pem *-repository.pem s3-key s3-secret s3-ca.crt etcd/*; do
 		case $name in *.new) ;; *) [ ! -s "$name" ] || echo "$name" ;; esac
-	done | LC_ALL=C sort
+	done | sort
 )
 
 list_secrets() {
-	{ echo "# The files that secrets/ must have. prepare.sh writes this list. Keep it in git."; lasting .; } >secrets/list.new
+	{ echo "# cluster main: the files that secrets/ must have. prepare.sh writes this list. Keep it in git."; lasting .; } >secrets/list.new
 	mv secrets/list.new secrets.list
+}
+
+# owners FOLDER: names the clusters that its secrets were made for. Earlier releases recorded none.
+owners() {
+	[ ! -e "$1/secrets/cluster" ] || text_of "$1/secrets/cluster"
+	[ ! -e "$1/secrets.list" ] || text_of "$1/secrets.list" | sed -n 's/^# cluster \([^:]*\):.*/\1/p'
+}
+
+# With the same secrets, whoever runs a test cluster could log in to production and read its backups.
+refuse_other_cluster() {
+	for owner in $(owners .); do
+		[ "$owner" = main ] || die "secrets/ or secrets.list belongs to the cluster $owner, but these files are for main, which needs its own secrets.
+$start_anew
+If $owner was never installed, you can instead delete secrets/ and secrets.list here, and run sh prepare.sh again."
+	done
+	[ -n "$old" ] || return 0
+	for owner in $(owners "$old"; sed -n 's/^scope: "*\([^" ]*\).*/\1/p' "$old"/hosts/*/etc/patroni/*.yml 2>/dev/null); do
+		[ "$owner" = main ] || die "$old belongs to the cluster $owner, but these files are for main, which needs its own secrets: run sh prepare.sh without --from"
+	done
 }
 
 # Recognises the procedures in the guides that delete a secret to replace it. They start in a folder that had it.
@@ -176,18 +270,14 @@ deleted_on_purpose() {
 
 # require_listed PATTERN: a new value for a listed secret would lock out the hosts or the applications.
 require_listed() {
-	missing=$({
-		cat secrets.list "${old:-.}/secrets.list" 2>/dev/null || :
-		# Earlier releases wrote no list.
-		[ ! -e "$first/patroni_env.conf" ] || printf '%s\n' replication rewind restapi application
-	} | tr -d '\r' | grep "$1" | sort -u | while read -r name; do
+	missing=$(cat secrets.list "${old:-.}/secrets.list" 2>/dev/null | tr -d '\r' | grep "$1" | sort -u | while read -r name; do
 		[ -s "secrets/$name" ] || [ -s "${old:-.}/secrets/$name" ] || deleted_on_purpose "$name" || echo "  secrets/$name"
 	done)
 	[ -z "$missing" ] || die "this cluster already has these secrets, but this folder lacks them:
 $missing
 Copy secrets/ from your backup, or from the folder that last changed the cluster. Without a copy, see 'Recover lost secrets' in SECRETS.md.
 If the cluster doesn't use one of them, delete its line from secrets.list.
-To start a new cluster from these files, delete secrets.list in a fresh clone. Then enter its own name and addresses in answers.yaml, and run the advisor's bundle command."
+$start_anew"
 }
 
 
@@ -197,9 +287,13 @@ To start a new cluster from these files, delete secrets.list in a fresh clone. T
 [ -z "$(find . -prune -perm -0002)" ] ||
 	die "this folder is world-writable, so Ansible would ignore its ansible.cfg: move the folder to your home directory"
 
+refuse_other_cluster
 [ "$verb" = --recover ] || require_listed '^[a-z]'
 
 if [ -n "$old" ]; then
+	[ "$(cd "$old" && pwd -P)" != "$(pwd -P)" ] || die "--from needs the folder that you installed last, not this one.
+If you unpacked the new zip over that folder, its secrets are still here: run sh prepare.sh without --from, and continue with the next command.
+A change of the hosts or the PostgreSQL version also needs the earlier files. Unpack the earlier zip into another folder, copy secrets/ there, and name that folder after --from."
 	[ -d "$old/secrets" ] || die "$old has no secrets folder: specify the folder of the bundle that you installed"
 	for name in replication rewind restapi application; do
 		[ -f "$old/secrets/$name" ] || die "$old/secrets/$name is missing"
@@ -207,8 +301,7 @@ if [ -n "$old" ]; then
 		[ ! -e "$old/secrets/$name.next" ] || die "$old has new passwords that the cluster doesn't use yet. Run ansible-playbook rotate.yml there first, or remove secrets/*.next"
 	done
 	[ -z "$(find "$old/secrets" -maxdepth 1 -name '*.key')" ] || die "$old is waiting for signed certificates: finish sh prepare.sh --csr there first"
-	[ "$old" != "$(pwd)" ] || die "--from needs the folder of the bundle that you installed, not this one"
-	edited=$(cd "$old" && LC_ALL=C $sha256 -c SHA256SUMS 2>/dev/null | sed -n '/^answers.yaml:/d; s/^\(.*\): FAILED$/  \1/p')
+	edited=$(cd "$old" && $sha256 -c SHA256SUMS 2>/dev/null | sed -n '/^answers.yaml:/d; s/^\(.*\): FAILED$/  \1/p')
 	[ -z "$edited" ] || printf '%s\n' "prepare.sh: note: these files in $old were edited by hand:" "$edited" \
 		"This bundle doesn't have those edits. To keep settings and pg_hba lines, add them to answers.yaml as postgresqlSettings and pgHba, and generate the bundle again." >&2
 	# The playbooks compare this layout with the new one, and delete it once they have finished. If the old folder still
@@ -252,6 +345,7 @@ PATTERNS
 
 mkdir -p secrets
 chmod 700 secrets
+echo main >secrets/cluster
 [ -z "$old" ] || [ ! -e "$old/secrets/former" ] || cp "$old/secrets/former" secrets/former
 # Also take the secrets of former roles and backups, which the hosts still have. Each CA is copied with its generations.
 if [ -n "$old" ]; then
@@ -272,9 +366,16 @@ set_aside() {
 	echo "moved secrets/$1 to secrets/unused/"
 }
 
+# newest FILE...: prints the one that was copied last. A dead host's folder has none, or one that might be outdated.
+# shellcheck disable=SC2012 # Host names have no special characters.
+newest() { ls -t "$@" 2>/dev/null | sed -n 1p; }
+
+# on_any_host PATH: prints the newest copy of a file below /etc that every host with that file shares.
+on_any_host() { newest hosts/*/etc/"$1"; }
+
 # recover NAME FILE [SED_SCRIPT]: saves a host's file, or a part of it, as secrets/NAME.
 recover() {
-	[ -e "$2" ] || die "$2 is missing: first copy the secrets from every host, as in SECRETS.md"
+	[ -e "$2" ] || return 0
 	sed -n "${3:-p}" "$2" >secrets/new
 	if [ -s secrets/new ] && ! cmp -s secrets/new "secrets/$1"; then
 		set_aside "$1"
@@ -287,6 +388,7 @@ recover() {
 
 # recover_authority NAME FILE: no host has a CA's key. Unless this folder has it, the certificates stand in for the CA.
 recover_authority() {
+	[ -e "$2" ] || return 0
 	! roots "$1" | cmp -s - "$2" || return 0
 	found=$2
 	for file in "secrets/$1.pem" "secrets/$1.next.pem" "secrets/$1.old.pem"; do
@@ -298,21 +400,27 @@ recover_authority() {
 }
 
 if [ "$verb" = --recover ]; then
-	recover replication "$first/patroni_env.conf" 's/^PATRONI_REPLICATION_PASSWORD=//p'
-	recover rewind "$first/patroni_env.conf" 's/^PATRONI_REWIND_PASSWORD=//p'
-	recover restapi "$first/patroni_env.conf" 's/^PATRONI_RESTAPI_PASSWORD=//p'
-	recover application "$first/patroni/application_password"
-	recover backup-passphrase "$first/pgbackrest/conf.d/secrets.conf" 's/^repo1-cipher-pass=//p'
-	recover backup-database.pem "$first/pgbackrest/own.pem"
+	copied=$(on_any_host patroni_env.conf)
+	recover replication "$copied" 's/^PATRONI_REPLICATION_PASSWORD=//p'
+	recover rewind "$copied" 's/^PATRONI_REWIND_PASSWORD=//p'
+	recover restapi "$copied" 's/^PATRONI_RESTAPI_PASSWORD=//p'
+	recover application "$(on_any_host patroni/application_password)"
+	copied=$(on_any_host pgbackrest/conf.d/secrets.conf)
+	recover backup-passphrase "$copied" 's/^repo1-cipher-pass=//p'
+	[ -e requests/ca.crt ] || recover_authority ca "$(on_any_host pg-ha/tls/ca.crt)"
+	recover backup-database.pem "$(newest hosts/pg1/etc/pgbackrest/own.pem hosts/pg2/etc/pgbackrest/own.pem hosts/pg3/etc/pgbackrest/own.pem)"
 	recover backup-repository.pem hosts/backup1/etc/pgbackrest/own.pem
-	[ -e requests/ca.crt ] || recover_authority ca "$first/pg-ha/tls/ca.crt"
-	recover_authority etcd-ca "$first/pg-ha/tls/etcd-ca.crt"
+	recover_authority etcd-ca "$(newest hosts/*/etc/pg-ha/tls/etcd-ca.crt)"
 	recover certificates/pg1-host.pem hosts/pg1/etc/pg-ha/tls/host.pem
 	recover certificates/pg1-etcd.pem hosts/pg1/etc/pg-ha/tls/etcd.pem
 	recover certificates/pg2-host.pem hosts/pg2/etc/pg-ha/tls/host.pem
 	recover certificates/pg2-etcd.pem hosts/pg2/etc/pg-ha/tls/etcd.pem
 	recover certificates/pg3-host.pem hosts/pg3/etc/pg-ha/tls/host.pem
 	recover certificates/pg3-etcd.pem hosts/pg3/etc/pg-ha/tls/etcd.pem
+	for name in replication rewind restapi application; do
+		[ -s "secrets/$name" ] ||
+			die "hosts/ has no database host's passwords: first copy the secrets from the hosts, as in SECRETS.md. If every database host is lost, see 'If a host is dead' there"
+	done
 	require_listed '^roles/'
 fi
 
@@ -320,16 +428,18 @@ fi
 # printed or passed as arguments.
 secret() {
 	if [ -e "secrets/$1" ]; then
-		if [ -n "$old" ] && [ -e "$old/secrets/$1" ] && ! cmp -s "$old/secrets/$1" "secrets/$1"; then
+		value=$(text_of "secrets/$1")
+		if [ -n "$old" ] && [ -e "$old/secrets/$1" ] && [ "$value" != "$(text_of "$old/secrets/$1")" ]; then
 			die "secrets/$1 already exists and differs from $old/secrets/$1: use a newly unpacked bundle"
 		fi
 	else
-		openssl rand -hex 24 >"secrets/$1.new"
-		mv "secrets/$1.new" "secrets/$1"
+		value=$(openssl rand -hex 24)
 	fi
-	if ! grep -Eqx '[A-Za-z0-9_-]{16,128}' "secrets/$1" || [ "$(wc -l <"secrets/$1")" -ne 1 ]; then
-		die "secrets/$1 must be one line of 16 to 128 letters, digits, _ or -"
+	if ! printf %s "$value" | tr '\n' ' ' | grep -Eqx '[A-Za-z0-9_-]{16,128}'; then
+		die "secrets/$1 must be one line of 16 to 128 letters, digits, _ or -: save only the password there, without quotes or a label"
 	fi
+	echo "$value" >"secrets/$1.new"
+	mv "secrets/$1.new" "secrets/$1"
 }
 
 # add FILE: writes standard input to a host's file.
@@ -397,8 +507,9 @@ done
 # If certificates are signed externally, there is no ca.pem, and hosts trust requests/ca.crt.
 elsewhere=
 awaited=
-# Names your own CA if this run has just added it, so that no host can be using it.
-added=
+# The hosts' services refuse SHA-1 signatures and RSA keys below 2048 bits. LibreSSL can't check that.
+strength=
+case $(openssl version) in OpenSSL*) strength="-auth_level 2" ;; esac
 underway=$(find secrets -maxdepth 1 -name '*.key')
 if [ -n "$old" ] && [ -e "$old/requests/ca.crt" ] && [ ! -e requests ]; then
 	mkdir requests
@@ -415,16 +526,27 @@ elif [ "$verb" = --drop-ca ] && ! exists secrets/*ca.old.pem && exists secrets/*
 	die "the new CAs are not in use yet: run renew.yml -e ca=use first"
 fi
 
+# try_yours: writes the CA that you supply to secrets/trial/ca.pem. Stops unless the hosts would accept what it signs.
+try_yours() {
+	trap 'rm -rf secrets/trial' EXIT
+	mkdir -p secrets/trial
+	{ pem_key "$yours/ca.key"; pem_certificates "$yours/ca.crt"; } >secrets/trial/ca.pem
+	is_pair secrets/trial/ca.pem ||
+		die "$yours/ca.key does not match the first certificate in $yours/ca.crt: put the CA's own certificate first, then its issuers, ending with the root"
+	root_of secrets/trial/ca.pem >secrets/trial/ca.crt
+	issue secrets/trial/host trial/ca pg1 DNS:pg1,DNS:localhost,IP:192.0.2.11,IP:127.0.0.1,IP:192.0.2.100,DNS:pg2,IP:192.0.2.12,DNS:pg3,IP:192.0.2.13
+	fits secrets/trial/host.new trial/ca DNS:pg1,DNS:localhost,IP:192.0.2.11,IP:127.0.0.1,IP:192.0.2.100,DNS:pg2,IP:192.0.2.12,DNS:pg3,IP:192.0.2.13 ||
+		die "the hosts would reject certificates from $yours/ca.crt. It needs a valid CA with the key usage keyCertSign, followed by its issuers and the root. The check said: $refused"
+}
+
+# is_yours FILE: succeeds if that generation is the CA that you supply.
+is_yours() { has_key "$1" && [ "$(certificates_in "$1")" = "$(certificates_in secrets/trial/ca.pem)" ]; }
+
 # new_authority FILE NAME: creates a CA that is valid for ten years, or copies the CA that you
 # supply.
 new_authority() {
 	if [ -n "$yours" ] && [ "$2" = "main ca" ]; then
-		cat "$yours/ca.key" "$yours/ca.crt" >"$1.new"
-		[ "$(openssl pkey -in "$1.new" -pubout)" = "$(openssl x509 -in "$1.new" -noout -pubkey)" ] || {
-			rm "$1.new"
-			die "$yours/ca.key does not match the first certificate in $yours/ca.crt"
-		}
-		mv "$1.new" "$1"
+		copy secrets/trial/ca.pem "$1"
 		return
 	fi
 	self_signed "$1" "/O=main/CN=$2 $(openssl rand -hex 4)" \
@@ -447,11 +569,13 @@ authority() {
 			[ ! -e "$old/secrets/$file" ] || { cp "$old/secrets/$file" secrets/new && mv secrets/new "secrets/$file"; }
 		done
 	fi
+	for file in "$1.next.pem" "$1.old.pem" "$1.pem"; do check_restored "secrets/$file"; done
 	# Copying a newer secrets/ over an older one leaves the files of finished steps behind.
 	! cmp -s "secrets/$1.next.pem" "secrets/$1.pem" || rm "secrets/$1.next.pem"
 	if [ "$1" = ca ] && [ -n "$elsewhere" ]; then
 		[ -e requests/ca.crt ] || return 0
-		{ awk 1 requests/ca.crt; [ ! -e secrets/ca.pem ] || root_of secrets/ca.pem; } >secrets/ca.new
+		pem_certificates requests/ca.crt >/dev/null
+		{ blocks CERTIFICATE requests/ca.crt; [ ! -e secrets/ca.pem ] || root_of secrets/ca.pem; } >secrets/ca.new
 		for root in $(certificates_in secrets/ca.crt); do
 			certificates_in secrets/ca.new | grep -qxF "$root" || retire "$root"
 		done
@@ -463,9 +587,12 @@ authority() {
 		! exists "secrets/$1.crt" "${old:-.}/secrets/$1.crt" ||
 			die "secrets/$1.pem, this cluster's CA key, is missing: restore it, or see 'Recover lost secrets' in SECRETS.md"
 		new_authority "secrets/$1.pem" "main $1"
-		[ -z "$yours" ] || [ "$1" != ca ] || added=ca
-	elif [ "$verb" = --new-ca ] ||
-		{ [ "$verb" = --ca ] && [ "$1" = ca ] && ! cat "$yours/ca.key" "$yours/ca.crt" | cmp -s - secrets/ca.pem; }; then
+	elif [ "$verb" = --new-ca ] || { [ "$verb" = --ca ] && [ "$1" = ca ] && ! is_yours secrets/ca.pem; }; then
+		# A corrected CA replaces the one that is waiting.
+		if [ "$verb" = --ca ] && ! is_yours secrets/ca.next.pem; then
+			retire "$(certificates_in secrets/ca.next.pem)"
+			set_aside ca.next.pem
+		fi
 		[ -e "secrets/$1.next.pem" ] || new_authority "secrets/$1.next.pem" "main $1"
 		echo "secrets/$1.next.pem is now trusted but not yet used for signing: next, run renew.yml -e ca=use"
 	elif [ "$verb" = --use-ca ] && [ -e "secrets/$1.next.pem" ]; then
@@ -484,8 +611,11 @@ authority() {
 # fits FILE AUTHORITY NAMES: succeeds if the certificate is valid for these names and passes the same checks that the
 # hosts run.
 fits() {
+	refused="it has no certificate in PEM format for its key"
+	is_pair "$1" || return 1
 	for purpose in sslserver sslclient; do
-		refused=$(openssl verify -x509_strict -purpose "$purpose" -untrusted "$1" -CAfile "secrets/$2.crt" "$1" 2>&1) || return 1
+		# shellcheck disable=SC2086 # two words or none
+		refused=$(openssl verify $strength -x509_strict -purpose "$purpose" -untrusted "$1" -CAfile "secrets/$2.crt" "$1" 2>&1) || return 1
 	done
 	refused="it is not valid for all of $3"
 	for name in $(echo "$3" | tr , ' '); do
@@ -513,11 +643,12 @@ request() {
 		awaited="$awaited $signed"
 		return
 	fi
-	cat "$key" "$signed" >"$2.new"
-	[ "$(openssl pkey -in "$key" -pubout)" = "$(openssl x509 -in "$signed" -noout -pubkey)" ] ||
-		die "$signed does not match requests/$1.csr: have that request signed"
-	fits "$2.new" ca "$3" || die "$signed can't be used: $refused"
-	mv "$2.new" "$2"
+	pem_certificates "$signed" >/dev/null
+	{ cat "$key"; blocks CERTIFICATE "$signed"; } >secrets/new
+	is_pair secrets/new || die "the first certificate in $signed does not match requests/$1.csr: have that request signed, and put its certificate before any intermediate ones"
+	fits secrets/new ca "$3" ||
+		die "$signed can't be used. It needs server and client authentication, every name in the request, SHA-256 or better, and any intermediate certificates up to the root in requests/ca.crt. The check said: $refused"
+	mv secrets/new "$2"
 	copy "$2" "$saved"
 	rm "$key" "$signed" "requests/$1.csr"
 	echo "made $2"
@@ -537,7 +668,7 @@ moment() {
 # expire after 13 months.
 made_here() {
 	case $(openssl x509 -in "secrets/$1.pem" -noout -subject -nameopt RFC2253) in
-	*"CN=main $1 "*",O=main") ;;
+	*"CN=main ${1%.next} "*",O=main") ;;
 	*) return 1 ;;
 	esac
 }
@@ -554,6 +685,20 @@ ours() {
 		root_of secrets/ca.pem | openssl verify -untrusted "$1" -CAfile /dev/stdin "$1" >/dev/null 2>&1
 }
 
+# issue FILE AUTHORITY HOST NAMES: writes a new key and its signed certificate to FILE.new.
+issue() {
+	new_key "$1.new"
+	openssl req -new -key "$1.new" -subj "/O=main/CN=$3" -out "$1.request"
+	printf '%s\n' basicConstraints=critical,CA:FALSE keyUsage=critical,digitalSignature extendedKeyUsage=serverAuth,clientAuth \
+		subjectKeyIdentifier=hash authorityKeyIdentifier=keyid "subjectAltName=$4" >"$1.extensions"
+	if made_here "$2"; then
+		sign "$1" -cert "secrets/$2.pem" -keyfile "secrets/$2.pem" -startdate "$(moment "secrets/$2.pem" -startdate)" -enddate "$(moment "secrets/$2.pem" -enddate)"
+	else
+		sign "$1" -cert "secrets/$2.pem" -keyfile "secrets/$2.pem" -startdate "$yesterday" -days 397
+	fi
+	issuers_of "secrets/$2.pem" >>"$1.new"
+}
+
 # certificate HOST PATH AUTHORITY NAMES: writes a key and certificate to one file, unless a valid
 # file already exists.
 certificate() {
@@ -563,6 +708,7 @@ certificate() {
 	saved=secrets/certificates/$1-$(basename "$2")
 	[ -e "$saved" ] || copy "$file" "$saved"
 	[ -e "$saved" ] || copy "${old:-.}/$file" "$saved"
+	[ ! -e "$saved" ] || { text_of "$saved" >"$saved.new" && mv "$saved.new" "$saved"; }
 	copy "$saved" "$file"
 	# The local CA keeps signing until the first externally signed certificates arrive.
 	if [ "$3" = ca ] && [ -n "$elsewhere" ] && { [ "$verb" = --csr ] || ! ours "$file"; }; then
@@ -574,27 +720,26 @@ certificate() {
 		fi
 		return
 	fi
-	if ! has_key "secrets/$3.pem"; then
-		if [ "$verb" != --renew ] && fits "$file" "$3" "$4"; then return; fi
-		die "$1 needs a new certificate, but secrets/$3.pem has no key: first replace the CAs, with the answers.yaml that is installed"
-	fi
-	case $verb in
-	--renew | --*ca) ;;
-	*) [ ! -e "$file" ] || ! fits "$file" "$3" "$4" || ! lasts "$file" "$3" || return 0 ;;
-	esac
-	new_key "$file.new"
-	openssl req -new -key "$file.new" -subj "/O=main/CN=$1" -out "$file.request"
-	printf '%s\n' basicConstraints=critical,CA:FALSE keyUsage=critical,digitalSignature extendedKeyUsage=serverAuth,clientAuth \
-		subjectKeyIdentifier=hash authorityKeyIdentifier=keyid "subjectAltName=$4" >"$file.extensions"
-	if made_here "$3"; then
-		sign "$file" -cert "secrets/$3.pem" -keyfile "secrets/$3.pem" -startdate "$(moment "secrets/$3.pem" -startdate)" -enddate "$(moment "secrets/$3.pem" -enddate)"
+	signer=$3
+	if has_key "secrets/$3.pem"; then
+		case $verb in
+		--renew | --*ca) ;;
+		*) [ ! -e "$file" ] || ! fits "$file" "$3" "$4" || ! lasts "$file" "$3" || return 0 ;;
+		esac
+	elif [ "$verb" != --renew ] && fits "$file" "$3" "$4"; then
+		return
+	elif [ "$verb" != --renew ] && has_key "secrets/$3.next.pem"; then
+		# The CAs can only be replaced in a whole cluster, so the next CA signs for a dead host's replacement.
+		signer=$3.next
+	elif [ "$verb" = --recover ]; then
+		echo "$1 has no $(basename "$2"). If that host is dead, continue with 'If a host is dead' in SECRETS.md. Otherwise, copy its secrets too, and repeat this command"
+		return
 	else
-		sign "$file" -cert "secrets/$3.pem" -keyfile "secrets/$3.pem" -startdate "$yesterday" -days 397
+		die "$1 needs a new certificate, but secrets/$3.pem has no key: first replace the CAs, with the answers.yaml that is installed. If that host is dead, see 'If a host is dead' in SECRETS.md"
 	fi
-	issuers_of "secrets/$3.pem" >>"$file.new"
+	issue "$file" "$signer" "$1" "$4"
 	fits "$file.new" "$3" "$4" || {
 		rm "$file.new"
-		[ "$added" != "$3" ] || die "hosts would reject certificates signed by secrets/$3.pem. To use another CA, remove secrets/$3.* first. $refused"
 		die "the new certificate for $1 failed its check with $(openssl version). Keep secrets/$3.pem, because a running cluster needs it. The check said: $refused"
 	}
 	mv "$file.new" "$file"
@@ -617,6 +762,7 @@ hosts/pg2/etc/pg-ha/tls/etcd.pem
 hosts/pg3/etc/pg-ha/tls/host.pem
 hosts/pg3/etc/pg-ha/tls/etcd.pem
 "
+[ -z "$yours" ] || try_yours
 authority ca host.pem
 authority etcd-ca etcd.pem
 # Copy the root certificates first, so that an interruption can't leave a host with a certificate that other hosts
@@ -665,13 +811,16 @@ backup_certificate() {
 	name=$1
 	file=secrets/backup-$1.pem
 	shift
+	check_restored "$file"
+	[ ! -e "$file" ] || is_pair "$file" || die "$file has no key: restore it with all of its lines, or see 'Recover lost secrets' in SECRETS.md"
 	names=
 	for address; do
 		names="$names,DNS:$address,IP:$address"
 		valid_for "$file" "IP:$address" || discard "$file"
 	done
 	[ ! -e "$file" ] || return 0
-	for previous in "${old:-.}"/hosts/*/etc/pgbackrest/own.pem "${old:-.}"/second/hosts/*/etc/pgbackrest/own.pem; do
+	# After a recovery, only the other hosts' trusted.crt has a dead host's certificate.
+	for previous in "${old:-.}"/hosts/*/etc/pgbackrest/own.pem "${old:-.}"/second/hosts/*/etc/pgbackrest/own.pem hosts/*/etc/pgbackrest/trusted.crt; do
 		retire "$(certificates_in "$previous")"
 	done
 	self_signed "$file" "/CN=$name" "subjectAltName=DNS:$name$names"

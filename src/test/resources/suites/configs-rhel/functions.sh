@@ -10,6 +10,12 @@ prepare_host() {
 	move_ssh "$1"
 }
 
+# bind_to_zone HOST: moves its interface out of firewalld's default zone, which has the cluster's rules so far.
+bind_to_zone() {
+	on "$1" "firewall-cmd -q --permanent --zone=internal --add-port=2222/tcp &&
+		firewall-cmd -q --permanent --zone=internal --change-interface=\$(ip -o address show to $(address "$1") | cut -d' ' -f2) && firewall-cmd -q --reload"
+}
+
 try_mistakes() {
 	turned_down 'run dnf -y upgrade' 'sh install.sh'
 	turned_down 'these files are for RHEL 9' 'sed s/:el9/:el8/ install.sh >other.sh; sh other.sh'

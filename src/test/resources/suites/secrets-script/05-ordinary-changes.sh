@@ -15,9 +15,7 @@ within 120 whole
 not says 'max_locks_per_transaction.*1000000' rest "$any" config
 stop_writer 'a setting that stops a replica is taken back'
 
-for host in $members; do
-	on "$host" "set -- \$(ip -o address show to $(address "$host")); ip address add $(address "$host")/23 dev \$2; ip address del \$4 dev \$2"
-done
+for host in $members; do widen_subnet "$host"; done
 sed -i '/^  vip:/s,/24,/23,' answers.yaml
 change three
 addresses() { for host in $members; do on "$host" "ip -o address show to $PGHOST"; done; }

@@ -21,3 +21,14 @@ check_folder() { script_everywhere check 2>&1 | tee ~/said; not grep differs ~/s
 take_step() { sh prepare.sh "--$1-ca"; follow 'Install the certificates'; }
 practise() { superuser "$(leader)" 'SELECT pg_switch_wal()'; on "$1" "cd && sh restore.sh practice $2"; }
 install_repository() { script_everywhere files; script_everywhere finish; on "$repository" "$(printed SECRETS.md 'start pg-ha-backup')"; }
+widen_subnet() { on "$1" "set -- \$(ip -o address show to $(address "$1")); ip address add $(address "$1")/23 dev \$2; ip address del \$4 dev \$2"; }
+recover_without() { follow 'Recover lost secrets' "$(address "$1")"; }
+replace_dead() {
+	scp -q install.sh "$(address "$any"):"
+	on "$any" "cd && $(dead_host_command 'member remove' "$1")"
+	follow 'Install the certificates' "$(address "$1")"
+	within 30 on "$any" "cd && $(dead_host_command 'member add' "$1")"
+	! grep -q '^  vip:.*/23' answers.yaml || widen_subnet "$1"
+	scp -qrp ./*.sh "hosts/$1" "$(address "$1"):"
+	on "$1" "cd && $(dead_host_command STATE=existing "$1")"
+}

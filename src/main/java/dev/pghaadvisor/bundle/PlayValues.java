@@ -51,7 +51,8 @@ final class PlayValues {
 		values.put("etcd",
 				ordered("existing", cluster.existingEtcd(), "v2", cluster.etcdV2(), "namespace",
 						cluster.view().etcd().namespace(), "url", cluster.urls().etcd(Urls.LOOPBACK), "command",
-						cluster.etcdctl(), "curl", cluster.view().curlToEtcd()));
+						cluster.tls() ? cluster.etcdctl() : "env NO_PROXY=* " + cluster.etcdctl(), "curl",
+						cluster.view().curlToEtcd()));
 		if (!cluster.single()) {
 			values.put("drill", drill(cluster));
 		}

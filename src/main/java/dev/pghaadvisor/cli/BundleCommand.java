@@ -33,8 +33,8 @@ final class BundleCommand implements Runnable {
 	private static final String PENDING = "This preview starts from the last confirmed files, because a change is still pending. "
 			+ "If you apply changes in your own way, confirm each one before your next edit: rm -rf %s%n";
 
-	private static final String START_ANEW = "If that cluster was never installed, add --not-installed. "
-			+ "For a new cluster, choose a folder without secrets/ and secrets.list.";
+	private static final String START_ANEW = "For another cluster, which needs its own secrets, run bundle answers.yaml --output NEW_FOLDER. "
+			+ "To correct a cluster that was never installed, add --not-installed.";
 
 	@Spec
 	private @Nullable CommandSpec spec;
@@ -118,6 +118,7 @@ final class BundleCommand implements Runnable {
 			}
 			else if (this.notInstalled) {
 				RunningFolder.forget(target);
+				RunningFolder.labelSecrets(target, plan);
 			}
 			written.write();
 			preview(advised, change, command);

@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,6 +47,8 @@ record RunningFolder(Path folder, Path site, Path answers, ClusterPlan plan, Ins
 
 	/** prepare.sh lists its secrets here. A Git clone has this file, but no secrets/. */
 	private static final String SECRETS_LIST = "secrets.list";
+
+	private static final Pattern SCOPE = Pattern.compile("(?m)^scope: \"?([^\"\\s]+)");
 
 	/** Has a folder for each pending change of a script zip that another one replaced. */
 	private static final String ATTEMPTS = "attempts";
@@ -245,6 +249,26 @@ record RunningFolder(Path folder, Path site, Path answers, ClusterPlan plan, Ins
 
 	private void keep(String name, String text) throws IOException {
 		BundleOutput.replace(this.site.resolve(FORMER).resolve(name), text.getBytes(StandardCharsets.UTF_8), false);
+	}
+
+	/**
+	 * Earlier releases didn't record whose secrets a folder has. Before another cluster's
+	 * files replace the last trace, this records it for prepare.sh.
+	 */
+	static void labelSecrets(Path folder, ClusterPlan wanted) throws IOException {
+		Path label = folder.resolve("secrets/cluster");
+		if (Files.exists(label) || !Files.exists(folder.resolve("secrets/replication"))) {
+			return;
+		}
+		for (String path : Checksums.in(folder).byPath().keySet()) {
+			if (path.matches("hosts/[^/]+/etc/patroni/[^/]+[.]yml") && Files.exists(folder.resolve(path))) {
+				Matcher scope = SCOPE.matcher(Files.readString(folder.resolve(path)));
+				if (scope.find() && !scope.group(1).equals(wanted.inventory().cluster().value())) {
+					Files.writeString(label, scope.group(1) + "\n");
+					return;
+				}
+			}
+		}
 	}
 
 	/** Deletes the records of a cluster that was never installed. */

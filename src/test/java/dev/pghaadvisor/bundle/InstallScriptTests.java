@@ -57,6 +57,51 @@ class InstallScriptTests {
 		assertThat(run(ubuntu, offering.formatted("patroni | 4.1.4-1.pgdg24.04+1 | noble/main")).orThrow()).isEmpty();
 	}
 
+	@Test
+	void finishWaitsUntilSomeHostHasTheVipAndNeedsNoLoginShell() throws IOException {
+		String host = """
+				role() { :; }; curl() { return 7; }; systemctl() { :; }; take_first_backup() { :; }; su() { false; }
+				timeout() { echo "$*" >&2; }
+				ip() { case $* in neigh*) echo '%s' ;; -4*) echo '2: eth0 inet %s/24' ;; esac; }
+				find_host; finish; exit
+				""";
+		assertThat(run(Sample.DEFAULT_SCRIPT, host.formatted("dev eth0 FAILED", "192.0.2.11")).failed()).isTrue();
+		assertThat(run(Sample.DEFAULT_SCRIPT, host.formatted("lladdr 02:00:00:00:00:12", "192.0.2.11")).orThrow())
+			.contains("list");
+		assertThat(run(Sample.DEFAULT_SCRIPT, host.formatted("", "192.0.2.41")).orThrow())
+			.contains("runuser -u postgres -- pgbackrest");
+	}
+
+	@Test
+	void certificatesOnlyCountAsInstalledOnceEachServiceAnswersWithThem() throws IOException {
+		String host = """
+				systemctl() { :; }; ask_etcd() { :; }; trust_added_ca() { :; }
+				timeout() { case $* in *:%s*) echo old ;; *) echo new ;; esac; }
+				openssl() { case $* in *-in*) echo new ;; *) cat ;; esac; }
+				""";
+		assertThat(run(Sample.DEFAULT_SCRIPT, host.formatted("none"), "certificates").orThrow())
+			.contains("uses the certificates");
+		for (String port : List.of("8008", "5432")) {
+			assertThat(run(Sample.DEFAULT_SCRIPT, host.formatted(port), "certificates").text())
+				.contains("port " + port + " does not use")
+				.doesNotContain("uses the certificates");
+		}
+	}
+
+	@Test
+	void firewalldsRulesGoIntoTheInterfacesZoneOrElseTheDefaultOne() throws IOException {
+		String host = """
+				firewall-cmd() {
+					case $* in --get-zone-of-interface=eth0) %s ;; --get-default-zone) echo public ;; *--add-*) echo "$*" ;; esac
+				}
+				find_host; open_ports; exit
+				""";
+		assertThat(run(Sample.RHEL, host.formatted("echo internal")).orThrow().lines()).isNotEmpty()
+			.allMatch((rule) -> rule.contains("--zone=internal "));
+		assertThat(run(Sample.RHEL, host.formatted("echo no zone; return 2")).orThrow().lines()).isNotEmpty()
+			.allMatch((rule) -> rule.contains("--zone=public "));
+	}
+
 	private Output run(Sample sample, String host, String... arguments) throws IOException {
 		String text = sample.bundle().file("install.sh").text();
 		assertThat(text).containsOnlyOnce("### Start here");

@@ -32,8 +32,9 @@ class SecondCopyIT {
 				git -c core.autocrlf=true clone -q . ../two
 				cd ../two
 			}
+			fetch() { (cd ../one && git ls-files -oi --exclude-standard | grep hosts/ | grep -Ev "^hosts/($1)/" | tar -cT -) | tar -xm; }
 			recover() {
-				(cd ../one && git ls-files -oi --exclude-standard | grep hosts/ | tar -cT -) | tar -x
+				fetch none
 				prepare --recover
 				prepare
 			}
@@ -153,6 +154,71 @@ class SecondCopyIT {
 				diff -r -x unused secrets ../one/secrets
 				cat secrets/unused/*
 				""")).isEqualTo("from-another-cluster\n");
+	}
+
+	/** The folder has another cluster's files for the dead host. */
+	@Test
+	void aDeadHostsReplacementGetsCertificatesThatTheOthersTrust() throws IOException {
+		assertThat(run(WITH_A_ROLE,
+				"""
+						install() ( check_secrets "$(describe_secrets hosts/pg2)"; cp -r hosts/pg2/etc ../host/ )
+						prepare; install; clone
+						rm secrets.list; prepare
+						fetch pg1; sh prepare.sh --recover | grep 'has no'
+						for name in $(grep -v -e '^#' -e 'ca.pem$' secrets.list); do cmp secrets/$name ../one/secrets/$name; done
+						refused prepare
+						prepare --new-ca; install; prepare
+						for pair in host:ca etcd:etcd-ca; do
+							for host in pg1 pg3; do
+								openssl verify -CAfile ../host/etc/pg-ha/tls/${pair#*:}.crt hosts/$host/etc/pg-ha/tls/${pair%:*}.pem
+							done
+						done
+						cmp hosts/pg1/etc/patroni_env.conf ../one/hosts/pg1/etc/patroni_env.conf
+						for step in --use-ca --drop-ca; do prepare $step; install; done
+						"""))
+			.contains("pg1 has no host.pem. If that host is dead", "pg1 needs a new certificate",
+					"pg1/etc/pg-ha/tls/etcd.pem: OK");
+	}
+
+	@Test
+	void theDatabaseHostsAcceptANewCertificateForADeadBackupHost() throws IOException {
+		assertThat(run(Sample.DEFAULT_SCRIPT, """
+				prepare; install; clone
+				fetch backup1; prepare --recover; install
+				cmp secrets/backup-database.pem ../one/secrets/backup-database.pem
+				refused cmp secrets/backup-repository.pem ../one/secrets/backup-repository.pem
+				""")).contains("differ");
+	}
+
+	@Test
+	void theBackupHostAloneReturnsThePassphraseAndAcceptsNewDatabaseHosts() throws IOException {
+		assertThat(run(Sample.DEFAULT_SCRIPT, """
+				install() ( check_secrets "$(describe_secrets hosts/backup1)"; cp -r hosts/backup1/etc ../host/ )
+				prepare; install; clone
+				fetch 'pg.'; refused prepare --recover; test ! -e secrets/replication
+				rm secrets.list; prepare; install
+				cmp secrets/backup-passphrase ../one/secrets/backup-passphrase
+				""")).contains("If every database host is lost");
+	}
+
+	@Test
+	void theSecondSiteReturnsTheSharedSecretsOfADeadFirstSite() throws IOException {
+		assertThat(run(Sample.STANDBY, """
+				prepare; clone
+				fetch '.*'; sh prepare.sh --recover
+				for name in replication application; do cmp secrets/$name ../one/secrets/$name; done
+				cmp secrets/ca.crt ../one/secrets/ca.crt
+				""")).contains("If that host is dead");
+	}
+
+	@Test
+	void aHostRefusesACertificateThatIsNotInPemFormat() throws IOException {
+		assertThat(run(Sample.DEFAULT_SCRIPT, """
+				prepare
+				file=hosts/pg1/etc/pg-ha/tls/host.pem
+				{ openssl pkey -in $file; openssl x509 -in $file -outform DER; } >../mixed; mv ../mixed $file
+				refused install; prepare; install
+				""")).contains("host.pem has no certificate in PEM format");
 	}
 
 	private String run(Sample sample, String script) throws IOException {

@@ -136,13 +136,25 @@ class PendingChangeTests {
 		Folder clone = Folder.generated(this.home.resolve("clone"), kind);
 		String site = kind.equals(KEPT) ? "interim/" : "";
 		clone.write(site + "secrets.list", "# Names\nreplication\n");
-		assertThat(assertRefused(clone, "cluster: main", "cluster: other")).contains("secrets.list");
+		assertThat(assertRefused(clone, "cluster: main", "cluster: other")).contains("--output NEW_FOLDER");
 		original.edit("5MB", "9MB");
 		clone.edit("5MB", "9MB");
 		assertThat(clone.bundle(0)).isEqualTo(original.bundle(0)).isEqualTo(clone.bundle(0));
 		assertThat(clone.path().resolve(site + "former/secrets.list")).doesNotExist();
 		clone.bundle(0, "--not-installed");
 		assertThat(clone.read(site + "secrets.list")).isEqualTo("# Names\nreplication\n");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { ANSIBLE, SCRIPT })
+	void anEarlierReleasesSecretsKeepTheirClusterWhenTheFolderIsRenamed(String kind) throws IOException {
+		Folder folder = installed(kind);
+		folder.write("secrets/replication", "password\n");
+		folder.bundle(0, "--not-installed");
+		assertThat(folder.path().resolve("secrets/cluster")).doesNotExist();
+		folder.edit("cluster: main", "cluster: staging");
+		folder.bundle(0, "--not-installed");
+		assertThat(folder.read("secrets/cluster")).isEqualTo("main\n");
 	}
 
 	@ParameterizedTest

@@ -68,12 +68,16 @@ final class PostgresTuning {
 	/** PostgreSQL's default. */
 	private final int maintenanceIoConcurrency;
 
+	/** PostgreSQL's default, which version 19 doubled. */
+	private final int locksPerTransaction;
+
 	private PostgresTuning(Advice advice, Shape shape, Inventory inventory) {
 		this.advice = advice;
 		this.installed = shape.platform().installed();
 		this.rewindsWithoutArchive = !shape.addOns().backedUp() && !shape.single();
 		this.slotsOutliveMembers = shape.platform().slotsOutliveMembers();
 		this.maintenanceIoConcurrency = (shape.platform().postgresql() >= 18) ? 16 : 10;
+		this.locksPerTransaction = (shape.platform().postgresql() >= 19) ? 128 : 64;
 		this.sizes = Sizes.of(advice, shape, inventory);
 	}
 
@@ -96,7 +100,8 @@ final class PostgresTuning {
 		dcs("max_worker_processes", String.valueOf(Math.max(WORKER_PROCESSES, this.sizes.cores())),
 				"One worker per core, but no fewer than PostgreSQL's default of 8. "
 						+ Messages.text("setting.replica-workers"));
-		dcs("max_locks_per_transaction", "64", "PostgreSQL's default. " + Messages.text("setting.replica-value"));
+		dcs("max_locks_per_transaction", String.valueOf(this.locksPerTransaction),
+				"PostgreSQL's default. " + Messages.text("setting.replica-value"));
 		dcs("max_prepared_transactions", "0", "Off, because a forgotten prepared transaction holds up vacuum.");
 		dcs("idle_in_transaction_session_timeout", "1h",
 				"A forgotten open transaction holds up vacuum and keeps its locks. PostgreSQL terminates any "

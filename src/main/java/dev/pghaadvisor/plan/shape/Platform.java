@@ -29,7 +29,7 @@ public record Platform(Distribution distribution, int postgresql, Source source,
 			Values.of(Distribution.ALL.stream().collect(Collectors.toMap(Distribution::id, Function.identity()))));
 
 	public static final Choice.Ruled<Optional<Integer>> VERSION = new Choice.Ruled<>("postgresql-version",
-			Values.numbers(15, 18).orNone("distribution"));
+			Values.numbers(15, 19).orNone("distribution"));
 
 	public static final Choice.Ruled<Source> SOURCE = new Choice.Ruled<>("package-source", Values.of(Source.class));
 
@@ -184,7 +184,7 @@ public record Platform(Distribution distribution, int postgresql, Source source,
 		Map<String, String> versions = new HashMap<>(this.distribution.packages());
 		versions.put("postgresql-" + this.postgresql, String.valueOf(this.postgresql));
 		if (pgdg()) {
-			versions.putAll(FROM_PGDG);
+			versions.putAll(oldestFromPgdg());
 		}
 		return versions;
 	}
@@ -195,9 +195,18 @@ public record Platform(Distribution distribution, int postgresql, Source source,
 	 */
 	public Map<String, String> newerVersions() {
 		if (pgdg() || this.distribution.testing()) {
-			return FROM_PGDG;
+			return oldestFromPgdg();
 		}
 		return has("patroni", "4.0") ? Map.of("patroni", FIXED_PATRONI) : Map.of();
+	}
+
+	/** pgBackRest only knows PostgreSQL 19 since its version 2.59. */
+	private Map<String, String> oldestFromPgdg() {
+		Map<String, String> versions = new HashMap<>(FROM_PGDG);
+		if (this.postgresql >= 19) {
+			versions.put("pgbackrest", "2.59");
+		}
+		return versions;
 	}
 
 	/** Returns whether a package is at the given version or later. */

@@ -4,6 +4,9 @@
 # doesn't change or restart anything.
 #   sh install.sh files     installs the files without starting anything. site.yml uses this on new hosts
 set -eu
+# In another locale, tools translate their output, and older versions of curl expect a decimal comma in timeouts.
+export LC_ALL=C
+
 umask 022
 # "su" without a dash doesn't add these directories to PATH.
 export PATH="/usr/local/sbin:/usr/sbin:/sbin:$PATH"
@@ -230,7 +233,7 @@ serve pg-ha-certificates.timer
 # Restart etcd only if all other members are responding. With two members down, etcd can lose its
 # quorum.
 if [ -e "$pending/restart:etcd.service" ] && systemctl is-active --quiet etcd.service; then
-	/usr/local/sbin/pg-ha-etcdctl --command-timeout=2s --endpoints=https://127.0.0.1:2379 endpoint health --cluster ||
+	NO_PROXY='*' /usr/local/sbin/pg-ha-etcdctl --command-timeout=2s --endpoints=https://127.0.0.1:2379 endpoint health --cluster ||
 		die "etcd needs a restart here, but not every member is healthy: fix the unhealthy members, then run install.sh again"
 fi
 serve etcd.service
@@ -244,6 +247,7 @@ case $said in
 *reloaded*)
 	sleep 7
 	pg-ha-certificates shown >/dev/null 2>&1 || systemctl reload patroni
+	within 60 pg-ha-certificates shown 5432 8008 || die "Patroni or PostgreSQL doesn't answer with its certificate: see journalctl -u patroni, and run install.sh again"
 	;;
 esac
 serve pg-ha-etcd-yield.timer

@@ -4,6 +4,9 @@
 # doesn't change or restart anything.
 #   sh install.sh files     installs the files without starting anything. site.yml uses this on new hosts
 set -eu
+# In another locale, tools translate their output, and older versions of curl expect a decimal comma in timeouts.
+export LC_ALL=C
+
 umask 022
 # "su" without a dash doesn't add these directories to PATH.
 export PATH="/usr/local/sbin:/usr/sbin:/sbin:$PATH"

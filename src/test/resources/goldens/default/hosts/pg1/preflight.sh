@@ -5,6 +5,9 @@
 #                                 claimed for this cluster
 #   sh preflight.sh describe      on your machine: describes this folder's secrets, which the playbooks pass to the host
 set -eu
+# In another locale, tools translate their output, and older versions of curl expect a decimal comma in timeouts.
+export LC_ALL=C
+
 # Playbooks pass their own names, because some are about to change versions or roles.
 purpose=${3:-}
 
@@ -51,6 +54,9 @@ describe_secrets() {
 	secret_sums "$1/etc"
 	[ ! -e "$1/replaced" ] || cat "$1/replaced"
 	for name in host etcd; do certificates_in "$1/etc/pg-ha/tls/$name.pem" | sed "s/^/$name.pem:/"; done
+	for file in "$1/etc/pg-ha/tls"/*.pem "$1/etc/pg-ha/tls"/*.crt; do
+		[ ! -e "$file" ] || grep -q '^-----BEGIN CERTIFICATE-----' "$file" || echo "unreadable:$(basename "$file")"
+	done
 }
 
 # A first installation that started nothing can be repeated with other secrets.
@@ -96,6 +102,9 @@ revives_a_ca() {
 # check_secrets DESCRIPTION: this host only gives up a secret that the folder has in secrets/replaced.
 check_secrets() {
 	offered=$(echo "$1" | tr ' ' '\n') foreign=
+	for name in $(echo "$offered" | sed -n 's/^unreadable://p'); do
+		complain "this host's new $name has no certificate in PEM format: run sh prepare.sh on your machine, which replaces the file or says how to convert it"
+	done
 	serves_a_cluster || return 0
 	foreign=$(secret_sums /etc | while IFS=: read -r name sum; do
 		if offers "$name:$sum" || offers "replaced:$sum"; then continue; fi

@@ -1,8 +1,10 @@
 #!/bin/sh
 # Tells Keepalived whether this host can have the VIP. To try it, use the command in keepalived.conf.
+# In another locale, tools translate their output, and older versions of curl expect a decimal comma in timeouts.
+export LC_ALL=C
+
 # -k skips certificate verification. An expired certificate must not cause all hosts to give up the VIP
 # at the same time.
-#
 # A refusal counts at once (curl exits with 22). Silence gets a second try, because the server might just be busy (28),
 # or systemd might be restarting Patroni while PostgreSQL keeps running.
 twice() {

@@ -3,6 +3,9 @@
 #   /etc/patroni/strict_mode.sh DATA_DIR ACTION ROLE CLUSTER
 # Clones, rewinds, restores and upgrades replace postgresql.base.conf, so adding the line once isn't enough.
 set -eu
+# In another locale, tools translate their output, and older versions of curl expect a decimal comma in timeouts.
+export LC_ALL=C
+
 cd "$1"
 # The line is also in backups. It has no effect on hosts without that file.
 line="include_if_exists '/etc/patroni/strict_mode.conf'"

@@ -1,0 +1,1 @@
+for host in $members "$repository"; do company_host "$host"; done

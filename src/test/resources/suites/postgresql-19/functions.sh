@@ -1,0 +1,1 @@
+. "$suites/upgrades.sh"

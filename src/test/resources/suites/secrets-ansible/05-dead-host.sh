@@ -1,0 +1,1 @@
+recover_with_a_dead_host

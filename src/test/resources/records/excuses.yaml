@@ -59,3 +59,6 @@ secrets-script 2027-01-02T11:27:11Z 04-new-passphrase:
 restore-ansible 2027-01-03T10:27:34Z 07-members:
   cause: A replica that was rebuilt just after two failovers took the former leader's copy of the WAL file with the fork. It replayed a discarded commit, and never streamed again.
   fixed: "3d7dec21"
+large 2027-01-04T01:01:21Z 03-restore:
+  cause: After the switchover, archiving was over a minute behind. restore.yml refused latest, although the queue was advancing.
+  fixed: "a79348ac"

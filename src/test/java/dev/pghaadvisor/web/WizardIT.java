@@ -82,7 +82,8 @@ class WizardIT extends BrowserTest {
 		enterHosts(page);
 		page.locator("#hosts-0-address").fill("198.51.100.7");
 		page.getByText("1. Questions").click();
-		page.waitForFunction("document.querySelector('#questions') && document.readyState === 'complete'");
+		page.waitForSelector("#questions");
+		page.waitForLoadState();
 		page.getByText("2. Recommendation").focus();
 
 		Response update = page.waitForResponse((response) -> response.request().headers().containsKey("hx-request"),

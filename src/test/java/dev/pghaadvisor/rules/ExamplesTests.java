@@ -63,8 +63,7 @@ class ExamplesTests {
 			.filteredOn(
 					(rule) -> rule.effects().stream().anyMatch((effect) -> effect.detail().startsWith("Not included")))
 			.extracting(Rule::id)
-			.containsExactly("traffic-control-by-hand", "monitoring-by-hand", "server-monitoring-by-hand",
-					"reporting-replica-by-hand");
+			.containsExactly("monitoring-by-hand", "server-monitoring-by-hand", "reporting-replica-by-hand");
 	}
 
 	private static Set<String> fired(Map<String, String> answers) {

@@ -81,7 +81,7 @@ recover_secrets() {
 
 # The first host is the one that recovery used to depend on.
 recover_with_a_dead_host() {
-	local before dead=$any any name step
+	local before dead=$any any=$any name step
 	cd ~/three/*/
 	within 120 whole
 	lab power-off "$dead"

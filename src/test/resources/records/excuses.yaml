@@ -62,3 +62,6 @@ restore-ansible 2027-01-03T10:27:34Z 07-members:
 large 2027-01-04T01:01:21Z 03-restore:
   cause: After the switchover, archiving was over a minute behind. restore.yml refused latest, although the queue was advancing.
   fixed: "a79348ac"
+secrets-script 2027-01-04T02:42:33Z 06-dead-host:
+  cause: The test read a variable before setting it, and stopped before it had touched the cluster.
+  fixed: "44c3b38a"

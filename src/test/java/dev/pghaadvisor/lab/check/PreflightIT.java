@@ -318,11 +318,11 @@ class PreflightIT {
 		place(plan);
 		// With all of its files, only a check can stop the small zip's script.
 		Matcher files = Pattern.compile("(?m)\"[$]1\" .* (/\\S+)$").matcher(smallZip(plan));
-		prepare(host,
-				flaw + "\n"
-						+ files.results()
-							.map((file) -> "install -D /dev/null /root/pg1" + file.group(1))
-							.collect(Collectors.joining("\n")));
+		String placeholders = files.results()
+			.map((file) -> "install -D /dev/null /root/pg1" + file.group(1))
+			.collect(Collectors.joining("\n"));
+		prepare(host, flaw + "\n" + placeholders
+				+ "\nfor file in /root/pg1/etc/pg-ha/tls/*; do echo -----BEGIN CERTIFICATE----- >$file; done");
 		if (flaw.contains("stranger")) {
 			network.plug("stranger", "192.0.2.100/24");
 		}

@@ -60,7 +60,6 @@ install_files() {
 	chmod +x /usr/local/sbin/*
 	install -d -o postgres $state /run/postgresql "$home"
 	stand_in systemctl 'case $* in *is-active*) test -e /tmp/leads ;; start*) touch /tmp/leads ;; show*) echo dead ;; esac'
-	stand_in curl 'test -e /tmp/leads'
 }
 
 # Leaves a backup without rows, and an archive with the rows 1 to 3 in three segments.
@@ -97,5 +96,6 @@ reset_host() {
 	cp -a /root/saved/patroni "$home"
 	cp -a /root/saved/pgbackrest /var/lib
 	stand_in patronictl :
+	stand_in curl 'test -e /tmp/leads'
 	server_processes >/dev/null || repository_up
 }

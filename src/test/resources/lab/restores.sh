@@ -148,6 +148,9 @@ script_refuses_to_replace_a_running_cluster() {
 	stand_in patronictl 'printf "main\tpg2\tLeader\trunning\n"'
 	refused 'holds the leader lock' restore latest
 	refused 'no leader' sh /root/bundle/restore.sh rejoin
+	stand_in patronictl :
+	stand_in curl :
+	refused 'Patroni is running on 192' restore latest
 	leaves_no_copy
 }
 

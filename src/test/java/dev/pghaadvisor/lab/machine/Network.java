@@ -1,7 +1,9 @@
 package dev.pghaadvisor.lab.machine;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -53,16 +55,24 @@ public final class Network {
 			addOtherCard(host);
 		}
 		this.enclosure.script("""
-				ip link add "p-$1" type veth peer name "$3" netns "$1"
+				ip link add "p-$1" type veth peer name "$3" address "$4" netns "$1"
 				ip link set "p-$1" master br0 up
 				ip -n "$1" link set lo up
 				ip -n "$1" addr add "$2" dev "$3"
 				ip -n "$1" link set "$3" up
-				""", host, addressAndPrefix, networkInterface(host));
+				""", host, addressAndPrefix, networkInterface(host), hardwareAddress(host));
 		this.subnets.put(host, addressAndPrefix.substring(0, addressAndPrefix.lastIndexOf('.')));
 		if (Set.copyOf(this.subnets.values()).size() > 1) {
 			route();
 		}
+	}
+
+	/**
+	 * A real card keeps its address when the host reboots. With a new one, a neighbour's
+	 * first connection would wait for its ARP entry to expire.
+	 */
+	private static String hardwareAddress(String host) {
+		return "02:01:" + HexFormat.ofDelimiter(":").formatHex(ByteBuffer.allocate(4).putInt(host.hashCode()).array());
 	}
 
 	/**

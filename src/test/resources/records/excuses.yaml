@@ -65,3 +65,6 @@ large 2027-01-04T01:01:21Z 03-restore:
 secrets-script 2027-01-04T02:42:33Z 06-dead-host:
   cause: The test read a variable before setting it, and stopped before it had touched the cluster.
   fixed: "44c3b38a"
+large 2027-01-04T04:30:28Z 03-restore:
+  cause: The lab gave the rebooted backup host a new hardware address, so the playbook's next SSH connection timed out. The data had been restored by then.
+  fixed: "60fe2cf1"

@@ -12,6 +12,8 @@ import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,7 +26,8 @@ class InstallScriptTests {
 			ip() { echo '2: eth0 inet 192.0.2.11/24'; }
 			update() { :; }
 			each_file() { :; }
-			refuse_other_secrets() { :; }
+			describe_secrets() { :; }
+			check_secrets() { :; }
 			ctl() { echo "$1"; }
 			query() { :; }
 			await() { shift; said=$("$@"); }
@@ -32,6 +35,15 @@ class InstallScriptTests {
 
 	@TempDir
 	private Path folder;
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "files", "check", "recheck", "apply /etc/patroni/config.yml", "certificates" })
+	void otherSecretsStopACommandBeforeItsFirstStep(String command) throws IOException {
+		String host = "check_secrets() { complain other secrets; }";
+		Output output = run(Sample.DEFAULT_SCRIPT, host, command.isEmpty() ? new String[0] : command.split(" "));
+		assertThat(output.failed()).isTrue();
+		assertThat(output.text()).isEqualTo("pg1: other secrets\npg1: nothing was changed\n");
+	}
 
 	@Test
 	void aStoppedMemberOnlyPassesTheCheckForACorrection() throws IOException {

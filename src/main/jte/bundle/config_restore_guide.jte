@@ -13,7 +13,7 @@ pgBackRest takes a backup every day at ${view.text(InventoryFields.BACKUP_TIME)}
 
 **Use `restore.sh`, not a plain `pgbackrest restore`.** A copy that starts with the cluster's settings writes to your real archive, and Patroni ignores its target time. The script needs [space for a second copy](#the-disk-is-too-small-for-a-second-copy) of the database in `${home}`, and doesn't support tablespaces.
 
-Copy the script to the database hosts. Run all later commands there as root, in the folder that you copied to. Use `tmux` for a large database, because a lost SSH connection stops the restore. The same command then reuses the files that were fetched. If the repository goes away during a restore, the script waits about ${Backups.PATIENCE_MINUTES} minutes for it.
+Copy the script to the database hosts. Run all later commands there as root, in the folder that you copied to. Use `tmux` for a large database, because a lost SSH connection stops the restore. The same command then reuses the files that were fetched. If the repository goes away during a restore, the script waits about ${Backups.PATIENCE_MINUTES} minutes for it. After that, it deletes its copy and changes nothing else.
 
 On your machine:
 
@@ -62,7 +62,7 @@ systemctl stop patroni
 Enter a time just before the mistake, or `latest` for the end of the archive. The script first archives any WAL that the leader left behind, also after a crash. It then prints the time of the last restored commit, and starts this host with the restored data. If it fails before it moves the previous data, you can go back with `systemctl start patroni`${cluster.single() ? "" : ", first on the former leader"}.
 
 @if(!cluster.single())
-If the former leader is gone, use the most current replica. The archive then lacks about the last minute. If that replica has later commits, the script refuses `latest`, and says how to keep them or to restore without them.
+If the former leader is gone, use the replica that had the lowest lag in that list, because the script only compares the archive with its own host. The archive then lacks about the last minute. If that replica has later commits, the script refuses `latest`, and says how to keep them or to restore without them.
 
 @endif
 On ${cluster.single() ? "the server" : "the former leader"}:
@@ -77,6 +77,8 @@ On each other database host:
 ```sh
 sh restore.sh rejoin
 ```
+
+Each host then clones the leader. To see its progress, run `sh install.sh wait` there.
 
 @endif
 Check the data. If the time was wrong, repeat these steps with an earlier or a later one. Otherwise, start your applications, and take a new backup.

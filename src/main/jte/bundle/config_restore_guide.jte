@@ -13,7 +13,7 @@ pgBackRest takes a backup every day at ${view.text(InventoryFields.BACKUP_TIME)}
 
 **Use `restore.sh`, not a plain `pgbackrest restore`.** A copy that starts with the cluster's settings writes to your real archive, and Patroni ignores its target time. The script needs [space for a second copy](#the-disk-is-too-small-for-a-second-copy) of the database in `${home}`, and doesn't support tablespaces.
 
-Copy the script to the database hosts. Run all later commands there as root, in the folder that you copied to. Use `tmux` for a large database, because a lost SSH connection stops the restore. The same command then reuses the files that were fetched. If the repository goes away during a restore, the script waits about ${Backups.PATIENCE_MINUTES} minutes for it. After that, it deletes its copy and changes nothing else.
+Copy the script to the database hosts. Run all later commands there as root, in the folder that you copied to. Use `tmux` for a large database, because a lost SSH connection stops the restore. The same command then reuses the files that were fetched. After Ctrl-C, you can also repeat the same command. If the repository goes away during a restore, the script waits about ${Backups.PATIENCE_MINUTES} minutes for it. After that, it deletes its copy and changes nothing else.
 
 On your machine:
 
@@ -33,7 +33,7 @@ On ${cluster.single() ? "the server" : "a replica"}:
 sh restore.sh practice latest
 ```
 
-**Check the time of the last restored commit,** which the script prints. If your applications are writing, it should be at most ${2 * Restore.ARCHIVE_TIMEOUT / 60} minutes before you began. To see an earlier state, enter a time with its zone for `latest`, such as `2030-01-31T14:05:00Z`. `Z` means UTC, so 14:05 in Berlin in winter is `14:05:00+01:00`.
+**Check the time of the last restored commit,** which the script prints. If your applications are writing, it should be at most ${2 * Restore.ARCHIVE_TIMEOUT / 60} minutes before you began. To see an earlier state, enter a time with its zone for `latest`, such as `2030-01-31T14:05:00Z`. `Z` means UTC, so 14:05 in Berlin in winter is `14:05:00+01:00`. If the time is too recent to be in the archive, wait a minute and repeat the command.
 
 The copy keeps running on a local socket, so that you can read it. **If you only lost a few tables, dump them from this copy** instead of restoring the cluster. Delete it when you have finished:
 

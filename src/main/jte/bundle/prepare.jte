@@ -57,7 +57,7 @@ case $verb in
 	[ $# -eq 2 ] || die "$usage"
 	yours=$(cd "$2" && pwd) || die "$2 is not a folder"
 	for file in ca.key ca.crt; do
-		[ -f "$yours/$file" ] || die "$2/$file is missing"
+		[ -f "$yours/$file" ] || die "$2/$file is missing: save the CA's key as ca.key and its certificates as ca.crt. If both are in one .pfx file, copy it to both names"
 	done
 	;;
 @endif
@@ -279,6 +279,11 @@ sums=$(
 for folder in hosts/*/; do
 	if [ -n "$sums" ]; then echo "$sums" >"$folder/replaced"; else rm -f "$folder/replaced"; fi
 done
+# Unpacking a zip over another leaves the other's hosts behind. A pending change has them on purpose.
+strays=$(for folder in hosts/*/; do grep -qF "  $folder" SHA256SUMS || echo "  $folder"; done)
+[ -z "$strays" ] || [ -e former ] || printf '%s\n' "prepare.sh: note: these folders are left from earlier files, and can contain their passwords and keys:" "$strays" \
+	"If they belong to another cluster, or to hosts that have left this one, delete them." \
+	"If this cluster still runs on them, unpack the earlier zip into another folder, and copy secrets/ there. Then unpack the new zip into a new folder, and run sh prepare.sh --from EARLIER_FOLDER in it." >&2
 @if(cluster.paired() && !cluster.second())
 @template.standby.after_prepare(cluster = cluster)
 @endif

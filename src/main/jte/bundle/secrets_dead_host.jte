@@ -30,7 +30,7 @@ Then run `ansible-playbook replace.yml -e host=HOST`.
 @endif
 ${""}
 @if(!ansible && etcd)
-If the dead host was an etcd member, remove it and add it again. Run each of these commands once, as root on another etcd host, in the folder to which you copied `install.sh`:
+If the dead host was an etcd member, remove it and add it again.${cluster.tls() ? " Skip the first command if you ran it in step 3." : ""} Run these commands as root on another etcd host, in the folder to which you copied `install.sh`:
 
     sh install.sh etcdctl member remove "$(sh install.sh etcdctl member list | grep -F //ADDRESS: | cut -d, -f1)"
     sh install.sh etcdctl member add HOST --peer-urls=${cluster.urls().etcdPeer("ADDRESS")}

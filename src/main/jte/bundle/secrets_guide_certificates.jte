@@ -1,4 +1,13 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
+@if(cluster.tls())
+## Use your company's CA
+
+Before the installation, run one of these commands instead of `sh prepare.sh`. etcd always keeps its own CA, because any certificate from that CA can control the cluster.
+
+- **If you have the CA's key,** run `sh prepare.sh --ca DIR`. DIR must contain `ca.key` without a passphrase, and `ca.crt` with the CA's certificate first and the root last. On a running cluster, this command replaces `--new-ca` in [Replace the CAs](#replace-the-cas).
+- **If someone else signs,** run `sh prepare.sh --csr`. It writes the requests to `requests/`, and lists the files that it expects back. Save those, and repeat the command.
+
+@endif
 ## Renew the certificates
 
 Watch their expiry, because nothing on the hosts warns you.
@@ -8,6 +17,7 @@ Watch their expiry, because nothing on the hosts warns you.
 @if(cluster.tls())
 | from the CAs that `prepare.sh` created | 10 years, with those CAs | [Replace the CAs](#replace-the-cas). |
 | from your own CA | 13 months | `sh prepare.sh --renew` |
+| signed elsewhere | the time that their CA chose | `sh prepare.sh --csr`, before and after signing |
 @endif
 @if(cluster.addOns().backupHost())
 | pgBackRest's | 10 years | `rm secrets/backup-*.pem && sh prepare.sh` |

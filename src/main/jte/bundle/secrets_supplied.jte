@@ -24,10 +24,26 @@ reads() {
 	openssl "$@" -in "$input" -noout </dev/null >/dev/null 2>&1
 }
 
-is_pkcs12() { openssl asn1parse -inform DER -in "$1" 2>/dev/null | grep -q ':pkcs7-data'; }
+structure_of() { openssl asn1parse -inform DER -in "$1" 2>/dev/null; }
+
+# refuse_pkcs12 FILE OPTIONS: older Windows versions encrypt with RC2, which OpenSSL 3 only reads with -legacy.
+refuse_pkcs12() {
+	structure_of "$1" | grep -q ':pkcs7-data' || return 0
+	legacy=
+	! openssl list -providers -provider legacy 2>/dev/null | grep -q legacy || legacy=" -legacy"
+	convert "$1" "is a PKCS #12 archive (.pfx)" "pkcs12 $2$legacy"
+}
+
+# joins_der FILE: succeeds if a DER certificate, which starts with the bytes 30 82, was joined with another certificate.
+joins_der() {
+	text_of "$1" | grep -q "$(printf '0\202')" || return 1
+	text_of "$1" | grep -q 'BEGIN CERT' || [ "$(structure_of "$1" | grep -c ':d=0 .*SEQUENCE')" -gt 1 ]
+}
 
 # pem_certificates FILE: prints its certificates, or stops. openssl also reads formats that the hosts' services can't.
 pem_certificates() {
+	! joins_der "$1" || die "$1 joins several certificates, and at least one is in the binary DER format. Convert each of those with this command, and then join the PEM files:
+  openssl x509 -inform DER -in NAME.cer -out NAME.pem"
 	if blocks CERTIFICATE "$1" | grep -q END && blocks CERTIFICATE "$1" | openssl crl2pkcs7 -nocrl -certfile /dev/stdin >/dev/null 2>&1; then
 		blocks CERTIFICATE "$1"
 		return
@@ -35,7 +51,7 @@ pem_certificates() {
 	for form in PEM DER; do
 		! reads "$1" pkcs7 -inform $form || convert "$1" "is a PKCS #7 bundle (.p7b)" "pkcs7 -inform $form -print_certs"
 	done
-	! is_pkcs12 "$1" || convert "$1" "is a PKCS #12 archive (.pfx)" "pkcs12 -nokeys"
+	refuse_pkcs12 "$1" -nokeys
 	! text_of "$1" | grep -q 'BEGIN.* REQUEST' || die "$1 is a signing request: save the certificate that your CA issues for it instead"
 	text_of "$1" | grep -q 'BEGIN CERT' || ! reads "$1" x509 -inform DER || convert "$1" "is a certificate in the binary DER format" "x509 -inform DER"
 	die "$1 has no certificate in PEM format, or a damaged one: copy it again, with every line from -----BEGIN CERTIFICATE----- to -----END CERTIFICATE-----"
@@ -50,7 +66,8 @@ pem_key() {
 		blocks '[A-Z ]*PRIVATE KEY' "$1"
 		return
 	fi
-	! is_pkcs12 "$1" || convert "$1" "is a PKCS #12 archive (.pfx)" "pkcs12 -nocerts -nodes"
+	refuse_pkcs12 "$1" "-nocerts -nodes"
+	! structure_of "$1" | grep -q -e :PBES2 -e :pbeWith || convert "$1" "is a key in the binary DER format, and has a passphrase" "pkcs8 -inform DER"
 	! reads "$1" pkey -inform DER -passin pass: || convert "$1" "is a key in the binary DER format" "pkey -inform DER"
 	die "$1 has no private key in PEM format, or a damaged one: copy it again, with every line from -----BEGIN to -----END"
 }

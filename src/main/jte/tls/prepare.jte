@@ -144,7 +144,11 @@ request() {
 	mkdir -p requests
 	key=secrets/$1.key
 	signed=requests/$1.crt
-	[ -e "$key" ] || { new_key "$key.new" && mv "$key.new" "$key"; }
+	if [ ! -e "$key" ]; then
+		[ ! -e "$signed" ] || { mv "$signed" "$signed.old" && echo "moved $signed to $signed.old, because it was signed for an earlier request"; }
+		new_key "$key.new"
+		mv "$key.new" "$key"
+	fi
 	if [ ! -e "$signed" ] || [ ! -e secrets/ca.crt ]; then
 		openssl req -new -key "$key" -subj "/O=${cluster.name()}/CN=$1" -addext "subjectAltName=$3" \
 			-addext keyUsage=critical,digitalSignature -addext extendedKeyUsage=serverAuth,clientAuth -out "requests/$1.csr"

@@ -38,7 +38,7 @@ case $verb in
 	[ $# -eq 2 ] || die "$usage"
 	yours=$(cd "$2" && pwd) || die "$2 is not a folder"
 	for file in ca.key ca.crt; do
-		[ -f "$yours/$file" ] || die "$2/$file is missing"
+		[ -f "$yours/$file" ] || die "$2/$file is missing: save the CA's key as ca.key and its certificates as ca.crt. If both are in one .pfx file, copy it to both names"
 	done
 	;;
 --take-back) verb=--take; back=yes ;;
@@ -167,10 +167,26 @@ reads() {
 	openssl "$@" -in "$input" -noout </dev/null >/dev/null 2>&1
 }
 
-is_pkcs12() { openssl asn1parse -inform DER -in "$1" 2>/dev/null | grep -q ':pkcs7-data'; }
+structure_of() { openssl asn1parse -inform DER -in "$1" 2>/dev/null; }
+
+# refuse_pkcs12 FILE OPTIONS: older Windows versions encrypt with RC2, which OpenSSL 3 only reads with -legacy.
+refuse_pkcs12() {
+	structure_of "$1" | grep -q ':pkcs7-data' || return 0
+	legacy=
+	! openssl list -providers -provider legacy 2>/dev/null | grep -q legacy || legacy=" -legacy"
+	convert "$1" "is a PKCS #12 archive (.pfx)" "pkcs12 $2$legacy"
+}
+
+# joins_der FILE: succeeds if a DER certificate, which starts with the bytes 30 82, was joined with another certificate.
+joins_der() {
+	text_of "$1" | grep -q "$(printf '0\202')" || return 1
+	text_of "$1" | grep -q 'BEGIN CERT' || [ "$(structure_of "$1" | grep -c ':d=0 .*SEQUENCE')" -gt 1 ]
+}
 
 # pem_certificates FILE: prints its certificates, or stops. openssl also reads formats that the hosts' services can't.
 pem_certificates() {
+	! joins_der "$1" || die "$1 joins several certificates, and at least one is in the binary DER format. Convert each of those with this command, and then join the PEM files:
+  openssl x509 -inform DER -in NAME.cer -out NAME.pem"
 	if blocks CERTIFICATE "$1" | grep -q END && blocks CERTIFICATE "$1" | openssl crl2pkcs7 -nocrl -certfile /dev/stdin >/dev/null 2>&1; then
 		blocks CERTIFICATE "$1"
 		return
@@ -178,7 +194,7 @@ pem_certificates() {
 	for form in PEM DER; do
 		! reads "$1" pkcs7 -inform $form || convert "$1" "is a PKCS #7 bundle (.p7b)" "pkcs7 -inform $form -print_certs"
 	done
-	! is_pkcs12 "$1" || convert "$1" "is a PKCS #12 archive (.pfx)" "pkcs12 -nokeys"
+	refuse_pkcs12 "$1" -nokeys
 	! text_of "$1" | grep -q 'BEGIN.* REQUEST' || die "$1 is a signing request: save the certificate that your CA issues for it instead"
 	text_of "$1" | grep -q 'BEGIN CERT' || ! reads "$1" x509 -inform DER || convert "$1" "is a certificate in the binary DER format" "x509 -inform DER"
 	die "$1 has no certificate in PEM format, or a damaged one: copy it again, with every line from -----BEGIN CERTIFICATE----- to -----END CERTIFICATE-----"
@@ -191,7 +207,8 @@ pem_key() {
 		blocks '[A-Z ]*PRIVATE KEY' "$1"
 		return
 	fi
-	! is_pkcs12 "$1" || convert "$1" "is a PKCS #12 archive (.pfx)" "pkcs12 -nocerts -nodes"
+	refuse_pkcs12 "$1" "-nocerts -nodes"
+	! structure_of "$1" | grep -q -e :PBES2 -e :pbeWith || convert "$1" "is a key in the binary DER format, and has a passphrase" "pkcs8 -inform DER"
 	! reads "$1" pkey -inform DER -passin pass: || convert "$1" "is a key in the binary DER format" "pkey -inform DER"
 	die "$1 has no private key in PEM format, or a damaged one: copy it again, with every line from -----BEGIN to -----END"
 }
@@ -632,7 +649,11 @@ request() {
 	mkdir -p requests
 	key=secrets/$1.key
 	signed=requests/$1.crt
-	[ -e "$key" ] || { new_key "$key.new" && mv "$key.new" "$key"; }
+	if [ ! -e "$key" ]; then
+		[ ! -e "$signed" ] || { mv "$signed" "$signed.old" && echo "moved $signed to $signed.old, because it was signed for an earlier request"; }
+		new_key "$key.new"
+		mv "$key.new" "$key"
+	fi
 	if [ ! -e "$signed" ] || [ ! -e secrets/ca.crt ]; then
 		openssl req -new -key "$key" -subj "/O=main/CN=$1" -addext "subjectAltName=$3" \
 			-addext keyUsage=critical,digitalSignature -addext extendedKeyUsage=serverAuth,clientAuth -out "requests/$1.csr"
@@ -800,5 +821,10 @@ sums=$(
 for folder in hosts/*/; do
 	if [ -n "$sums" ]; then echo "$sums" >"$folder/replaced"; else rm -f "$folder/replaced"; fi
 done
+# Unpacking a zip over another leaves the other's hosts behind. A pending change has them on purpose.
+strays=$(for folder in hosts/*/; do grep -qF "  $folder" SHA256SUMS || echo "  $folder"; done)
+[ -z "$strays" ] || [ -e former ] || printf '%s\n' "prepare.sh: note: these folders are left from earlier files, and can contain their passwords and keys:" "$strays" \
+	"If they belong to another cluster, or to hosts that have left this one, delete them." \
+	"If this cluster still runs on them, unpack the earlier zip into another folder, and copy secrets/ there. Then unpack the new zip into a new folder, and run sh prepare.sh --from EARLIER_FOLDER in it." >&2
 list_secrets
 echo "ready: the application's password is in secrets/application"

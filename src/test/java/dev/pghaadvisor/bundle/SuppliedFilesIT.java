@@ -85,6 +85,50 @@ class SuppliedFilesIT {
 	}
 
 	@Test
+	void thePrintedCommandsOpenAnOlderWindowsArchiveAndAnEncryptedBinaryKey() throws IOException {
+		assertThat(run(ONE_SERVER,
+				"""
+						opened() { refused prepare --ca ../own >../said; eval "$(tail -n 1 ../said | sed 's/ -in / -passin pass:secret&/')"; }
+						own_ca good; mkdir ../own
+						openssl pkcs12 -export -legacy -in ../good/ca.crt -inkey ../good/ca.key -passout pass:secret -out ../own/ca.pfx
+						refused prepare --ca ../own
+						cp ../own/ca.pfx ../own/ca.key; cp ../own/ca.pfx ../own/ca.crt; opened; opened
+						openssl pkcs8 -topk8 -in ../own/ca.key -outform DER -passout pass:secret -out ../binary
+						mv ../binary ../own/ca.key; opened
+						prepare --ca ../own; cat ../good/ca.key ../good/ca.crt | cmp - secrets/ca.pem
+						"""))
+			.contains("copy it to both names");
+	}
+
+	@Test
+	void aChainWithABinaryCertificateIsRefusedWithItsCause() throws IOException {
+		assertThat(run(ONE_SERVER,
+				"""
+						own_ca own; cp ../own/ca.crt ../pem; openssl x509 -in ../pem -outform DER -out ../der
+						for parts in "der pem" "pem der" "der der"; do (cd ..; cat $parts >own/ca.crt); refused prepare --ca ../own; done
+						""")
+			.lines()
+			.filter((line) -> line.contains("at least one is in the binary DER format"))).hasSize(3);
+	}
+
+	@Test
+	void certificatesOfEarlierRequestsDoNotStopANewRound() throws IOException {
+		assertThat(run(Sample.DEFAULT_SCRIPT,
+				"""
+						own_ca far; prepare --csr; cp ../far/ca.crt requests/
+						for host in pg1 pg2 pg3; do
+							openssl x509 -req -in requests/$host.csr -CA ../far/ca.crt -CAkey ../far/ca.key -copy_extensions copy \\
+								-out ../$host.crt 2>/dev/null
+						done
+						cp ../pg?.crt requests/; prepare --csr; cp -r hosts ..
+						cp ../pg?.crt requests/; sh prepare.sh --csr
+						for host in pg1 pg2 pg3; do test -s requests/$host.csr; cmp ../$host.crt requests/$host.crt.old; done
+						diff -r hosts ../hosts
+						"""))
+			.contains("it was signed for an earlier request");
+	}
+
+	@Test
 	void restoredSecretsGiveTheSameFilesUnlessTheyAreDamaged() throws IOException {
 		assertThat(run(ONE_SERVER, """
 				prepare; cp -r hosts secrets ..
@@ -139,6 +183,15 @@ class SuppliedFilesIT {
 				prepare; cp -r secrets ..; ln -s one ../link
 				refused prepare --from ../link; prepare; diff -r secrets ../secrets
 				""")).contains("run sh prepare.sh without --from");
+	}
+
+	@Test
+	void theFoldersOfAnotherZipsHostsAreNamed() throws IOException {
+		BundleFolders.unpack(this.folder.resolve("smaller"), ONE_SERVER.bundle());
+		assertThat(run(Sample.DEFAULT_SCRIPT, """
+				test -z "$(prepare 2>&1)"
+				cp -r ../smaller/. .; prepare 2>&1
+				""")).contains("left from earlier files", "hosts/pg2/", "hosts/pg3/").doesNotContain("hosts/pg1/");
 	}
 
 	private String run(Sample sample, String script) throws IOException {

@@ -37,7 +37,7 @@ Installing the wrong passwords or CAs would lock the hosts out of their own clus
 
 ## Recover lost secrets
 
-The hosts have the secrets${cluster.tls() ? ", apart from the CAs' keys" : ""}. PostgreSQL keeps running during these steps${backups ? ", and your backups stay readable" : ""}. If you can't start one of the hosts, read [If a host is dead](#if-a-host-is-dead) first. Start in a clone with the installed `answers.yaml`, and keep whatever is left of `secrets/`.
+The hosts have the secrets${cluster.tls() ? ", apart from the CAs' keys" : ""}. PostgreSQL keeps running during these steps${backups ? ", and your backups stay readable" : ""}. If you can't start one of the hosts, read [If a host is dead](#if-a-host-is-dead) first. Start in a clone with the installed `answers.yaml`, and keep whatever is left of `secrets/`.${cluster.tls() ? " If your certificates are signed elsewhere, the folder also needs their root in `requests/ca.crt`." : ""}
 
 @if(!ansible && !cluster.plan().inventory().databaseRoles().isEmpty())
 No host has a file with your additional roles' passwords. First copy each from its application to `secrets/roles/NAME`. If one is gone, delete its line from `secrets.list`. You then get a new one, which you set with `\password NAME` in psql.

@@ -14,7 +14,7 @@ The following steps replace any other host. Below, HOST is its name${ansible ? "
 @if(cluster.tls())
 The new machine needs certificates, but the key that signed the old ones is lost. The surviving hosts must therefore trust new CAs before it can join. If `prepare.sh --recover` didn't report a missing certificate, skip to step 4.
 
-1. Run `sh prepare.sh --new-ca`. The new CAs sign the dead host's certificates, and the other hosts keep theirs.
+1. Run `sh prepare.sh --new-ca`. The new CAs sign the dead host's certificates, and the other hosts keep theirs. To stay with your own CA, then run `sh prepare.sh --ca DIR`. If your certificates are signed elsewhere, have the new request signed, and run `sh prepare.sh --csr`.
 2. Give every application the new `secrets/ca.crt`, or it can't connect once the new machine leads.
 @if(ansible)
 3. Run `ansible-playbook --tags files --limit '!HOST' site.yml`.${etcd ? " Then run `ansible 'etcd:!HOST' --forks 1 -a 'systemctl restart etcd'`, because etcd only reads its CAs when it starts." + noQuorum : ""}

@@ -181,6 +181,38 @@ class SecondCopyIT {
 	}
 
 	@Test
+	void aDeadHostsReplacementStaysWithAnOwnCa() throws IOException {
+		assertThat(run(WITH_A_ROLE, """
+				own_ca near; prepare --ca ../near; install; clone
+				fetch pg3; prepare --recover
+				prepare --new-ca; prepare --ca ../near; install
+				openssl verify -CAfile ../near/ca.crt hosts/pg3/etc/pg-ha/tls/host.pem
+				for step in --use-ca --drop-ca; do prepare $step; install; done
+				cmp secrets/ca.crt ../near/ca.crt
+				""")).contains("host.pem: OK");
+	}
+
+	@Test
+	void aDeadHostsReplacementStaysWithAnExternalSigner() throws IOException {
+		assertThat(run(WITH_A_ROLE,
+				"""
+						sign() {
+							for request in requests/*.csr; do
+								openssl x509 -req -in $request -CA ../far/ca.crt -CAkey ../far/ca.key -copy_extensions copy -out ${request%csr}crt
+							done
+							prepare --csr
+						}
+						own_ca far; prepare --csr; cp ../far/ca.crt requests/; sign; install; clone
+						fetch pg3; refused prepare --recover; refused prepare --new-ca
+						ls requests/*.csr; sign; install
+						for step in --use-ca --drop-ca; do prepare $step; install; done
+						openssl verify -CAfile ../far/ca.crt hosts/pg3/etc/pg-ha/tls/host.pem
+						"""))
+			.contains("requests/pg3.csr", "host.pem: OK")
+			.doesNotContain("requests/pg1.csr");
+	}
+
+	@Test
 	void theDatabaseHostsAcceptANewCertificateForADeadBackupHost() throws IOException {
 		assertThat(run(Sample.DEFAULT_SCRIPT, """
 				prepare; install; clone

@@ -104,7 +104,7 @@ class Sequence:
         stalls = "sync_standby" in self.cluster.roles().values()
         if kind in events.LINKS and self.cluster.having("haproxy") and not stalls:
             bound = BROKEN_LINK
-        admitted = kind in events.ADMISSIONS and events.ADMISSIONS[kind] in Path("report.md").read_text()
+        admitted = kind in events.ADMISSIONS and re.search(events.ADMISSIONS[kind], Path("report.md").read_text())
         limit = "as the report warns" if admitted else f"against {bound:.0f} s"
         self.findings.append(f"alone, {text}: longest gap {seconds:.1f} s, {limit}")
         self.tell(self.findings[-1])

@@ -54,8 +54,11 @@ class Cluster:
 
     def bound(self):
         """Returns the report's longest outage after a host has lost power."""
-        rows = re.findall(r"(?m)^\| [^|]*loses power \| [^|]+ \| ([\d.]+) s \|", Path("report.md").read_text())
-        return max(map(float, rows))
+        row = r"(?m)^\| ([^|]*) loses power[^|]*\| [^|]+ \| ([\d.]+) s \|"
+        longest = dict(re.findall(row, Path("report.md").read_text()))
+        if "The leader's host" not in longest:
+            raise Broken("report.md gives no longest outage for the leader's host")
+        return max(map(float, longest.values()))
 
     def on(self, name, command, seconds=20):
         """Returns the command's output with a line break, or nothing if it failed."""

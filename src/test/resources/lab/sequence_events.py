@@ -212,8 +212,8 @@ CHORES += [database_without_waiting]
 # Each of these hits a healthy cluster once.
 ALONE = [leader_unheard, leader_unlinked, exhausted_connections, database_without_waiting, etcd_without_data]
 LINKS = [leader_unheard, leader_unlinked, one_way_link, broken_link]
-# The words with which a report admits that this fault can stop writes for as long as it lasts.
-ADMISSIONS = {exhausted_connections: "use up all connections", slow_link: "link to the replicas is too slow"}
+# Matches the words with which a report admits that this fault can stop writes for as long as it lasts.
+ADMISSIONS = {exhausted_connections: "(too many|use up all) connections", slow_link: "A slow link to the replicas"}
 
 
 def draw(seed):

@@ -68,3 +68,6 @@ secrets-script 2027-01-04T02:42:33Z 06-dead-host:
 large 2027-01-04T04:30:28Z 03-restore:
   cause: The lab gave the rebooted backup host a new hardware address, so the playbook's next SSH connection timed out. The data had been restored by then.
   fixed: "60fe2cf1"
+sequence-default 2027-01-04T12:38:28Z 01-sequence:
+  cause: The test no longer found the report's reworded limit for the leader and its warning about connections, so it allowed 6 s instead of 45 s.
+  fixed: "3c6da573"

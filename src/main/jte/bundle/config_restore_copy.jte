@@ -15,7 +15,8 @@ read_target() {
 	moment=$(date -u -d "$target" '+%F %T.%N+00')
 }
 
-stop_copy() { ! runs "$copy" || as_postgres $bin/pg_ctl stop -s -D "$copy" -m immediate; }
+# Ctrl-C also reaches the copy's server, so it can end by itself between the check and the stop.
+stop_copy() { ! runs "$copy" || as_postgres $bin/pg_ctl stop -s -D "$copy" -m immediate || ! runs "$copy"; }
 
 discard() {
 	stop_copy

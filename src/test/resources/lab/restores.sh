@@ -188,6 +188,17 @@ script_can_be_repeated_after_each_interruption() {
 	member_has '1 2 3'
 }
 
+script_only_deletes_a_copy_whose_server_has_ended() {
+	practise latest
+	stand_in runuser 'case $* in *"pg_ctl stop"*) exit 1 ;; esac; exec /usr/sbin/runuser "$@"'
+	not sh /root/bundle/restore.sh discard
+	copy_has '1 2 3'
+	# The server ends just before restore.sh stops it.
+	stand_in runuser 'case $* in *"pg_ctl stop"*) /usr/sbin/runuser "$@" ;; esac; exec /usr/sbin/runuser "$@"'
+	sh /root/bundle/restore.sh discard
+	leaves_no_copy
+}
+
 ansible_rewinds_with_wal_from_the_archive() {
 	cp -a "$data" "$home/next"
 	start

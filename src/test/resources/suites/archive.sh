@@ -139,6 +139,8 @@ overflow_behind_history_file() {
 	echo "= 40 files behind a history file, with a limit of 32: $(queue "$a") wait"
 	repository_up
 	archive_all "$a"
+	# That file can overflow the queue again, and pgBackRest then drops all of it. Only a later file makes this a gap.
+	archive_all "$a"
 	reports 'WAL is missing|has a gap'
 	repair_archive
 	restores_everything 'full queue, reported and repaired by one backup' "$a" "$b"

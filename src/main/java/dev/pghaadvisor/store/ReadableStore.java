@@ -8,6 +8,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
@@ -29,16 +30,33 @@ final class ReadableStore {
 		try (Connection connection = DriverManager.getConnection(url, "sa", "");
 				Statement statement = connection.createStatement()) {
 			if (crashed) {
-				statement.execute("select count(snapshot) from report");
-				statement.execute("select sum(octet_length(bytes)) from artifact");
-				statement.execute("select count(token) from report where token > ''");
-				statement.execute("select count(sha256) from artifact where sha256 > ''");
+				requireSameRows(statement, "report", "deletion_sha256 > ''", "token > ''");
+				requireSameRows(statement, "artifact", "octet_length(bytes) >= 0", "sha256 > ''");
 			}
 		}
 		catch (SQLException ex) {
 			if (String.valueOf(ex.getMessage()).contains("Unable to read the page")) {
 				throw new IllegalStateException("The store can't be read", ex);
 			}
+		}
+	}
+
+	/**
+	 * Reads a table, and then its primary key. H2 2.4 can also misread a page of 2.5
+	 * without an error, and then misses that page's rows.
+	 */
+	private static void requireSameRows(Statement statement, String table, String byScan, String byKey)
+			throws SQLException {
+		if (count(statement, table, byScan) != count(statement, table, byKey)) {
+			throw new IllegalStateException("The store can't be read", new SQLException(
+					"The table " + table + " and its primary key have different rows.", null, StoreFailure.CORRUPT));
+		}
+	}
+
+	private static long count(Statement statement, String table, String condition) throws SQLException {
+		try (ResultSet rows = statement.executeQuery("select count(*) from " + table + " where " + condition)) {
+			rows.next();
+			return rows.getLong(1);
 		}
 	}
 

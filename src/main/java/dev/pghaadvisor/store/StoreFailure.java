@@ -19,6 +19,8 @@ class StoreFailure extends AbstractFailureAnalyzer<SQLException> {
 	 */
 	static final int READ_ONLY = 90097;
 
+	static final int CORRUPT = 90030;
+
 	@Override
 	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, SQLException cause) {
 		return switch (cause.getErrorCode()) {
@@ -30,7 +32,7 @@ class StoreFailure extends AbstractFailureAnalyzer<SQLException> {
 			case 90028, 90031, 90062, READ_ONLY ->
 				analysis("The store's file or folder isn't writable, or the file isn't a store.",
 						"Grant write access to the user that runs the advisor, or free up disk space.", cause);
-			case 90030, 50000 -> analysis("The store's file can't be read.",
+			case CORRUPT, 50000 -> analysis("The store's file can't be read.",
 					"If release 2027.1.1 or an earlier one has used this store, it is probably intact. "
 							+ "Export it with H2 2.5.252 and import it again: see 'Convert an older store' in docs/run.md. "
 							+ "Otherwise, restore the file from a backup, or move it aside to start with an empty store.",

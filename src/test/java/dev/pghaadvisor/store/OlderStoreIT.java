@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
+import javax.sql.DataSource;
+
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.support.Command;
 import dev.pghaadvisor.support.Exhaustive;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -55,6 +58,22 @@ class OlderStoreIT {
 			assertThat(files(advisor, token)).isNotEmpty().containsExactlyInAnyOrderEntriesOf(files);
 		}
 		assertThat(folder.resolve("data/original.mv.db")).hasBinaryContent(original);
+	}
+
+	/** After rows this large, H2 misreads the key's page without an error. */
+	@Test
+	void aStoreWhoseKeyMissesZipsIsRefusedAndUnchanged(@TempDir Path folder, CapturedOutput output) throws IOException {
+		String option = "--advisor.data=" + folder.resolve("data/advisor");
+		try (ConfigurableApplicationContext advisor = StoreOnly.run(option)) {
+			JdbcClient.create(advisor.getBean(DataSource.class))
+				.sql("insert into artifact select 'a' || x, repeat('z', 500000) from system_range(1, 2)")
+				.update();
+		}
+		OlderStore.crashIn(folder);
+		byte[] original = Files.readAllBytes(folder.resolve("data/advisor.mv.db"));
+		assertThatException().isThrownBy(() -> StoreOnly.run(option).close());
+		assertThat(output).contains("artifact and its primary key have different rows", "'Convert an older store'");
+		assertThat(folder.resolve("data/advisor.mv.db")).hasBinaryContent(original);
 	}
 
 	private static Map<String, byte[]> files(ConfigurableApplicationContext advisor, String token) {

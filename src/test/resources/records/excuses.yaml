@@ -71,3 +71,9 @@ large 2027-01-04T04:30:28Z 03-restore:
 sequence-default 2027-01-04T12:38:28Z 01-sequence:
   cause: The test no longer found the report's reworded limit for the leader and its warning about connections, so it allowed 6 s instead of 45 s.
   fixed: "3c6da573"
+demo 2027-01-04T16:25:38Z 4-advisor:
+  cause: H2 misread a crashed store of an earlier release without an error, so the advisor started instead of asking for the conversion.
+  fixed: "1ae37132"
+restore-script 2027-01-04T16:42:51Z 05-full-queue:
+  cause: The test's last WAL segment overflowed the queue again, so the archive ended early instead of having the gap that the test expected. The leader had recorded the dropped WAL.
+  fixed: "918d8c36"

@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.sql.Statement;
 
 /**
@@ -23,7 +24,7 @@ final class ReadableStore {
 	private ReadableStore() {
 	}
 
-	/** Fails for an unreadable page, and leaves other errors to the real connection. */
+	/** Fails for unreadable data, and leaves other errors to the real connection. */
 	static void require(String store) {
 		String url = "jdbc:h2:file:" + store + ";IFEXISTS=TRUE;ACCESS_MODE_DATA=r";
 		boolean crashed = !wasClosed(store);
@@ -35,7 +36,8 @@ final class ReadableStore {
 			}
 		}
 		catch (SQLException ex) {
-			if (String.valueOf(ex.getMessage()).contains("Unable to read the page")) {
+			if (ex.getErrorCode() == StoreFailure.CORRUPT
+					|| String.valueOf(ex.getMessage()).contains("Unable to read the page")) {
 				throw new IllegalStateException("The store can't be read", ex);
 			}
 		}
@@ -48,8 +50,8 @@ final class ReadableStore {
 	private static void requireSameRows(Statement statement, String table, String byScan, String byKey)
 			throws SQLException {
 		if (count(statement, table, byScan) != count(statement, table, byKey)) {
-			throw new IllegalStateException("The store can't be read", new SQLException(
-					"The table " + table + " and its primary key have different rows.", null, StoreFailure.CORRUPT));
+			throw new SQLException("The table " + table + " and its primary key have different rows.", null,
+					StoreFailure.CORRUPT);
 		}
 	}
 
@@ -57,6 +59,14 @@ final class ReadableStore {
 		try (ResultSet rows = statement.executeQuery("select count(*) from " + table + " where " + condition)) {
 			rows.next();
 			return rows.getLong(1);
+		}
+		catch (SQLSyntaxErrorException ex) {
+			// The first start crashed before it had created this table.
+			return 0;
+		}
+		catch (SQLException ex) {
+			// A misread row can cause any error, such as a failed conversion.
+			throw new SQLException(ex.getMessage(), null, StoreFailure.CORRUPT);
 		}
 	}
 

@@ -30,7 +30,7 @@ backup_host() { if s3; then leader; else echo backup1; fi; }
 now() { sleep 2; date -Iseconds; sleep 2; }
 not() { ! "$@"; }
 
-# lab VERB ARGUMENT...: asks the runner for what SSH can't do. docs/contributing.md lists the verbs.
+# lab VERB ARGUMENT...: asks the runner for what SSH can't do. src/lab/README.md lists the verbs.
 lab() { echo "$*" >~/request; within 1200 test ! -s ~/request; }
 
 prepare() { sh prepare.sh; PGPASSWORD=$(cat secrets/application); cp secrets/ca.crt ~/ca.crt; }

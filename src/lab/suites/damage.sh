@@ -32,6 +32,8 @@ report_and_restore_damage() {
 	reported 'damaged pages'
 	says '^broken$' sql "$(guided pg_filenode_relation | sed "s/16390/${file##*/}/")"
 	host=$(others "$(leader)" | sed -n 1p)
+	# The check that docs/upgrade.md asks for.
+	says 'error\(s\) detected' on "$host" 'runuser -u postgres -- pgbackrest --stanza=main info'
 	says 'Bad checksums: +1' on "$host" "$(guided pg_checksums | sed "s/NUMBER/${file##*/}/")"
 	within 120 whole
 	echo '= a damaged page: named in the journal, and found on a replica as printed'

@@ -1,4 +1,4 @@
-# The rows of docs/limits.md, with the steps that test each operation. A step is SUITE/SCRIPT.
+# The rows of records/support.md, with the steps that test each operation. A step is SUITE/SCRIPT.
 Install the simple design: [one-folder/00-set-up, ci-simple/00-set-up, replace-host/00-set-up, simple-deployment/Install with Ansible and write through the entry point, zabbix/00-set-up]
 Install the full design: [ci-full/00-set-up, operations/00-set-up, switchover/00-set-up, life/00-set-up]
 Install the simple design from the script zip: [configs-simple/00-set-up]

@@ -41,10 +41,13 @@ public final class OlderStore {
 			.orThrow();
 	}
 
-	/** Returns the block of commands in docs/run.md that begins with these words. */
+	/**
+	 * Returns the block of commands in docs/upgrade-older.md that begins with these
+	 * words.
+	 */
 	public static String documented(String beginning) throws IOException {
 		return Pattern.compile("(?s)```sh\n(" + Pattern.quote(beginning) + ".*?)```")
-			.matcher(Files.readString(Path.of("docs/run.md")))
+			.matcher(Files.readString(Path.of("docs/upgrade-older.md")))
 			.results()
 			.findFirst()
 			.orElseThrow()

@@ -210,7 +210,7 @@ final class ScriptedCluster implements AutoCloseable {
 			case "s3proxy" -> S3Server.start(this.servers);
 			case "seaweedfs" -> SeaweedServer.start(this.servers);
 			default -> throw new IllegalArgumentException(
-					"The lab can't " + words.get(0) + ". docs/contributing.md lists its verbs.");
+					"The lab can't " + words.get(0) + ". src/lab/README.md lists its verbs.");
 		}
 	}
 

@@ -18,7 +18,7 @@ import org.yaml.snakeyaml.Yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** {@code -Dgoldens=update} regenerates the table in docs/limits.md. */
+/** {@code -Dgoldens=update} regenerates the table in src/lab/records/support.md. */
 class SupportPageTests {
 
 	private static final List<String> PLATFORMS = List.of("Debian 12", "Debian 13", "Debian 14", "Ubuntu");
@@ -39,7 +39,7 @@ class SupportPageTests {
 				.append(cell(runs, steps, platform).orElse(wasInstalled(operation, platform) ? UNNAMED : "generated")));
 			table.append(operation.matches(WITHOUT_PLAYBOOKS) ? " | generated |\n" : " | unavailable |\n");
 		});
-		PublishedTable.compare(Path.of("docs/limits.md"), table.toString());
+		PublishedTable.compare(Path.of("src/lab/records/support.md"), table.toString());
 	}
 
 	@Test

@@ -28,13 +28,14 @@ class ManualController {
 
 	private static final List<Group> GROUPS = List.of(
 			new Group("decide", List.of("guide", "simple-or-full", "review", "limits", "forecast", "decisions")),
-			new Group("cluster", List.of("operate", "change", "backups", "import", "sites", "hosts", "upgrade")),
+			new Group("cluster",
+					List.of("operate", "change", "backups", "import", "sites", "hosts", "upgrade", "upgrade-older")),
 			new Group("advisor", List.of("reference", "run", "contributing")));
 
 	/**
 	 * The only raw HTML: line breaks, and anchors that keep links to a former heading.
 	 */
-	private static final Pattern ESCAPED_ANCHOR = Pattern.compile("&lt;a id=&quot;([a-z-]+)&quot;&gt;&lt;/a&gt;");
+	private static final Pattern ESCAPED_ANCHOR = Pattern.compile("&lt;a id=&quot;([a-z0-9-]+)&quot;&gt;&lt;/a&gt;");
 
 	/**
 	 * A link to a page that the jar has, from the manual or from the test lab's records.

@@ -60,8 +60,11 @@ class ManualPagesTests {
 			.contains("1. Answer", "src=\"images/advice.png\"");
 		assertThat(this.mvc.get().uri("/manual/images/advice.png")).hasStatusOk().hasContentType("image/png");
 		assertThat(this.mvc.get().uri("/manual/limits.md")).bodyText()
-			.contains("href=\"results.md\">The records")
+			.contains("href=\"support.md\">The support table")
 			.doesNotContain("../src");
+		assertThat(this.mvc.get().uri("/manual/support.md")).hasStatusOk()
+			.bodyText()
+			.contains("<td>Fail over</td>", "href=\"limits.md\">Limits", "href=\"results.md\">The results");
 		assertThat(this.mvc.get().uri("/manual/results.md")).hasStatusOk()
 			.bodyText()
 			.doesNotContain("href=\"../", "&lt;br");
@@ -73,6 +76,30 @@ class ManualPagesTests {
 		assertThat(this.mvc.get().uri("/manual/operate.md")).bodyText()
 			.contains("id=\"switchovers\"")
 			.doesNotContain("&lt;a id");
+	}
+
+	@Test
+	void eachOlderReleasesStepsKeepTheirAnchorBesideALink() throws Exception {
+		String upgrade = served("upgrade.md");
+		assertThat(find("<h4 id=\"([^\"]*20\\d\\d[^\"]*)\"", served("upgrade-older.md"))).hasSizeGreaterThan(10)
+			.allSatisfy((id) -> assertThat(upgrade)
+				.contains("<span id=\"%s\"></span><a rel=\"nofollow\" href=\"upgrade-older.md#%s\"".formatted(id, id)));
+	}
+
+	@Test
+	void theReadmeListsThePagesAsTheSideListDoes() throws Exception {
+		String readme = Files.readString(Path.of("README.md"));
+		List<String> listed = find("(?m)^\\| \\[?([^]|]+?)(?:]| \\|)", readme.substring(readme.indexOf("## Manual")));
+		assertThat(find("(?:id=\"group-\\w+\"|<li><a [^>]*/manual/)[^>]*>([^<]+)<", served("guide.md"))).isNotEmpty()
+			.isEqualTo(listed);
+	}
+
+	private String served(String page) throws Exception {
+		return this.mvc.get().uri("/manual/" + page).exchange().getResponse().getContentAsString();
+	}
+
+	private static List<String> find(String pattern, String text) {
+		return Pattern.compile(pattern).matcher(text).results().map((match) -> match.group(1)).toList();
 	}
 
 	@Test

@@ -166,18 +166,26 @@ class SectionsAgreeTests {
 		}
 	}
 
+	/**
+	 * A limit that is out of reach buys no machine, so a looser one can get a faster
+	 * cluster.
+	 */
 	@Test
-	void aStricterLimitOnOutagesNeverGetsAWorseBound() {
+	void aStricterLimitOnOutagesOnlyGetsAWorseBoundBesideAnOfferOfTheBetterOne() {
 		for (Case one : Sweep.of(60, CASES)) {
 			List<Case> stricterFirst = Stream.of("30s", "45s", "60s")
 				.flatMap((limit) -> one.with("rto", limit).stream())
+				.filter((other) -> other.bound("outage").isPresent())
 				.toList();
-			// Between the designs, the comparison shows both bounds.
-			for (String design : List.of("simple", "full")) {
-				assertThat(stricterFirst.stream()
-					.filter((other) -> design.equals(other.view().design()))
-					.flatMap((other) -> other.bound("outage").stream())
-					.map((worst) -> number(worst, 0))).as(one.name()).isSorted();
+			for (int place = 0; place < stricterFirst.size(); place++) {
+				Case strict = stricterFirst.get(place);
+				long best = stricterFirst.stream().skip(place).mapToLong(Case::outage).min().orElseThrow();
+				if (best < strict.outage()) {
+					assertThat(strict.verdict("rto")
+						.map(Decision.Verdict::fix)
+						.flatMap((offer) -> Case.of(Recommendations.answers(offer.query())))).as(strict.name())
+						.hasValueSatisfying((offered) -> assertThat(offered.outage()).isLessThanOrEqualTo(best));
+				}
 			}
 		}
 	}
@@ -246,6 +254,10 @@ class SectionsAgreeTests {
 
 		Optional<Message> bound(String tile) {
 			return tile(tile).map(ReportView.Tile::bound);
+		}
+
+		long outage() {
+			return number(bound("outage").orElseThrow(), 0);
 		}
 
 		Optional<Recovery.Manual> row(String failure) {

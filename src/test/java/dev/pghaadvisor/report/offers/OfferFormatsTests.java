@@ -139,8 +139,12 @@ class OfferFormatsTests {
 			expect(need.equals(verdict.need()) && need.assumed() != asked, verdict.need() + " wasn't asked for",
 					request.toString());
 		}
+		// A lab isn't held to a default that it misses.
 		assertThat(view.decision().requirements()).extracting(Decision.Verdict::question)
-			.contains("rpo", "rto", "host-failures");
+			.as(request.toString())
+			.containsAll(Stream.of("rpo", "rto", "host-failures")
+				.filter((question) -> !planned.is("criticality", "lab") || request.containsKey(question))
+				.toList());
 	}
 
 	private void expect(boolean holds, String fault, String query) {

@@ -77,7 +77,9 @@ class DecisionEffectsTests {
 				this.seen.add(subject);
 				assertThat(about(subject, after)).as(change).isNotEmpty().isNotEqualTo(about(subject, before));
 
-				assertThat(about("replication.never", after) + about("replication.local", after)).as(change)
+				assertThat(about("replication.never", after) + about("replication.local", after)
+						+ about("replication.standby", after))
+					.as(change)
 					.matches((text) -> text.isEmpty() == plan.synchronous().on());
 				assertThat(about("replication.always", after).isEmpty()).as(change)
 					.isNotEqualTo(plan.synchronous().strict());

@@ -110,8 +110,6 @@ Run `systemctl stop patroni` on each database host of the empty site. Then run:
 
 Point the applications at the second site. Anything that they wrote to the empty site is only in its `before-rejoin-*` folder.
 
-**Earlier bundles lacked this protection.** Run `site.yml` from this bundle in both folders before you next use `promote.yml`. The protection needs no restart, and `verify.yml` checks it.
-
 ## Operate both sites
 
 For the daily check, run `status.yml` in both folders, whichever site leads. Run each playbook in the folder of the site that it should change, except for these:

@@ -11,7 +11,7 @@ done
 refused 'too small for a second copy' play rehearse.yml
 refused 'too small for a second copy' restore_latest
 on pg1 "$(printed TROUBLESHOOTING.md '^du -sh')"
-on pg1 "$(printed TROUBLESHOOTING.md 'stop patroni && rm -r ')"
+on pg1 "$(printed TROUBLESHOOTING.md 'stop patroni && rm -r [^ ]*$')"
 refused 'For copy_on, enter pg1' play rehearse.yml -e copy_on=pg9
 refused 'Did you mean copy_on' play rehearse.yml -e copyon=pg1
 says 'wide: 90000 rows' play rehearse.yml -e copy_on=pg1

@@ -80,3 +80,6 @@ restore-script 2027-01-04T16:42:51Z 05-full-queue:
 clients 2027-01-04T23:16:20Z 10-list-of-proxies:
   cause: The client with libpq's defaults was expected to hang, but an earlier step had left short keepalives in the sysctls of its host.
   fixed: "d8394b7f"
+large 2027-01-05T04:20:34Z 02-switch-over:
+  cause: The test took the guide's first expire command, which now belongs to damaged pages and has a placeholder.
+  fixed: "ef7fcdf4"

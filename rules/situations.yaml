@@ -8,7 +8,7 @@
   told: Agents resend data after an outage, and we check on the database during office hours.
   answers: { criticality: internal, workload: small, connections: under-100, rto: minutes, rpo: minutes, failover-errors: tolerated, hosts: three }
   expected: { footprint: simple-3, entry: keepalived }
-  says: [backups-by-hand, async-can-lose-commits]
+  says: [async-can-lose-commits]
   because: A small monitoring database can tolerate a short outage, so Keepalived is enough.
 - id: lab
   title: A lab
@@ -27,7 +27,7 @@
 - id: two-servers
   title: Only two servers
   told: We've bought two servers for the ticket system, and that's all we have.
-  answers: { criticality: internal, workload: small, connections: under-100, failover-errors: tolerated, hosts: two }
+  answers: { backups: own, criticality: internal, workload: small, connections: under-100, failover-errors: tolerated, hosts: two }
   expected: { footprint: simple-1, entry: direct, standby: server }
   says: [two-servers-promote-manually]
   because: Two hosts can't elect a leader when one fails, so the second server is a standby that a person promotes.
@@ -71,7 +71,7 @@
   told: We run a departmental application, and no one has thought about the requirements yet.
   answers: {}
   expected: { footprint: full-3, entry: keepalived }
-  says: [backups-by-hand, unknown-hardware-may-be-shared]
+  says: [unknown-hardware-may-be-shared]
   because: Downtime affects a business application, and HAProxy fits on the same three hosts.
 - id: department-grows
   title: A departmental application that will read from replicas
@@ -100,7 +100,7 @@
   told: Every aborted transaction is an incident for us.
   answers: { failover-errors: not-tolerated, rpo: zero }
   expected: { footprint: full-5, entry: keepalived }
-  says: [clients-have-to-retry, synchronous-commits-wait]
+  says: [clients-have-to-retry, quorum-commits-wait]
   because: HAProxy closes sessions to a failed leader within seconds. But the report must first point out that no design preserves open transactions during a failover.
 - id: live-dashboards
   title: Dashboards with near-real-time data
@@ -127,28 +127,28 @@
 - id: warehouse-on-disks
   title: A 5 TB data warehouse on hard disks
   told: We load the warehouse at night and query it during the day. An hour of downtime doesn't cost us much.
-  answers: { criticality: internal, workload: large, work: analytics, storage: hdd, connections: under-100, rto: minutes, rpo: minutes, failover-errors: tolerated, hosts: three }
+  answers: { backups: own, criticality: internal, workload: large, work: analytics, storage: hdd, connections: under-100, rto: minutes, rpo: minutes, failover-errors: tolerated, hosts: three }
   expected: { footprint: simple-3, entry: keepalived }
   says: [rebuild-takes-hours, etcd-on-slow-disks]
   because: Three hosts are enough. Rebuilding a failed replica takes most of a day, and operators need to know that beforehand.
 - id: analytics-on-replicas
   title: Analysts who read from replicas
   told: Reports run on replicas for an hour and can use data that is a few minutes old.
-  answers: { workload: large, work: analytics, read-scaling: now, read-age: minutes, rto: minutes, connections: under-100 }
+  answers: { backups: own, workload: large, work: analytics, read-scaling: now, read-age: minutes, rto: minutes, connections: under-100 }
   expected: { footprint: full-3, entry: keepalived }
   says: [feedback-lets-the-leader-grow, replica-reads-lag, rebuild-takes-hours]
   because: Reads need their own endpoint, and long queries need time to finish. Memory and planner settings are tuned for analytics, not for short transactions.
 - id: telemetry
   title: Telemetry with 20 MB of WAL per second
   told: Devices send data around the clock and resend anything that wasn't accepted. We can use as many hosts as it takes.
-  answers: { criticality: business, workload: large, write-load: heavy, failover-errors: tolerated, rpo: minutes, storage: nvme }
+  answers: { backups: own, criticality: business, workload: large, write-load: heavy, failover-errors: tolerated, rpo: minutes, storage: nvme }
   expected: { footprint: full-3, entry: keepalived }
   says: [rebuild-takes-hours, async-can-lose-commits]
   because: etcd's writes would queue behind all that WAL, so etcd needs its own disk.
 - id: telemetry-on-three
   title: Telemetry on three hosts
   told: Our devices send data around the clock, but the plant only has room for three hosts.
-  answers: { criticality: internal, workload: large, write-load: heavy, failover-errors: tolerated, rto: minutes, rpo: minutes, storage: nvme, hosts: three }
+  answers: { backups: own, criticality: internal, workload: large, write-load: heavy, failover-errors: tolerated, rto: minutes, rpo: minutes, storage: nvme, hosts: three }
   expected: { footprint: simple-3, entry: keepalived }
   says: [etcd-beside-heavy-writes, rebuild-takes-hours]
   because: Without a spare host, etcd needs a dedicated disk.
@@ -185,21 +185,21 @@
   told: Everything stops without the database. We have three hosts, a 99.99% SLA and DBAs on call.
   answers: { criticality: mission-critical, availability: "99.99", rto: 30s, rpo: zero, hosts: three, team: dba-on-call }
   expected: { footprint: full-3, entry: keepalived }
-  says: [synchronous-commits-wait]
+  says: [quorum-commits-wait]
   because: The system is mission-critical and has a strict SLA. Both requirements are reasons to run HAProxy with Keepalived.
 - id: shop
   title: An online shop with a database team
   told: We've promised 99.99% uptime, can't lose an order and must be back online within 30 seconds. Our website reads from replicas.
   answers: { criticality: revenue, availability: "99.99", rto: 30s, rpo: zero, read-scaling: now, team: dba-on-call }
   expected: { footprint: full-3, entry: keepalived }
-  says: [synchronous-commits-wait, replica-reads-lag]
+  says: [quorum-commits-wait, replica-reads-lag]
   because: More hosts would neither shorten a failover nor raise the availability.
 - id: shop-on-five
   title: The same online shop with five hosts
   told: We won't get more than five hosts.
   answers: { criticality: revenue, availability: "99.99", rto: 30s, rpo: zero, read-scaling: now, team: dba-on-call, hosts: five }
   expected: { footprint: full-3, entry: keepalived }
-  says: [synchronous-commits-wait]
+  says: [quorum-commits-wait]
   because: Five hosts are a limit, and three meet the same requirements.
 - id: shop-on-two
   title: A small online shop on two servers and a witness
@@ -227,15 +227,15 @@
   told: Our contract promises 99.99% uptime, a database team is on call around the clock, and we can't lose any committed data.
   answers: { workload: large, criticality: mission-critical, availability: "99.99", rto: 60s, rpo: zero, team: dba-on-call, failure-domains: separate }
   expected: { footprint: full-8, entry: keepalived }
-  says: [synchronous-commits-wait, nothing-stops-a-hanging-leader]
+  says: [quorum-commits-wait, kernel-timer-where-minutes-cost]
   because: The database is large and mission-critical. With eight machines, a failed host affects only one layer.
 - id: payments
   title: Payments that survive two failed hosts
   told: We can't lose a single payment, even if two database hosts fail at once.
   answers: { criticality: mission-critical, availability: "99.99", rto: 30s, rpo: zero, failover-errors: not-tolerated, host-failures: two, failure-domains: separate, storage: nvme, team: dba-on-call }
-  expected: { footprint: full-8, entry: keepalived }
-  says: [two-synchronous-standbys-wait-for-the-slower, clients-have-to-retry]
-  because: After any two failures, a leader, an etcd majority and one of three HAProxy hosts are left.
+  expected: { footprint: full-4w, entry: keepalived }
+  says: [quorum-commits-wait, clients-have-to-retry]
+  because: After any two failures, a leader, a replica that confirms its commits and an etcd majority are left.
 - id: two-losses-on-five
   title: Five hosts that must survive two failures
   told: We have five hosts and need to survive the failure of two database hosts.
@@ -283,7 +283,7 @@
   told: We have three virtual machines behind the internal load balancer and can't lose a commit.
   answers: { network: azure, hosts: three, rpo: zero }
   expected: { footprint: simple-3, entry: cloud-lb }
-  says: [cloud-balancer-is-not-proven, synchronous-commits-wait]
+  says: [cloud-balancer-is-not-proven, quorum-commits-wait]
   because: The load balancer sends connections straight to PostgreSQL, and synchronous replication protects committed transactions.
 - id: azure-readers
   title: Azure with one endpoint for reads
@@ -297,7 +297,7 @@
   told: The system handles payments for all our branches. We can't lose a commit, and a database team is on call around the clock.
   answers: { layers: separate, criticality: mission-critical, availability: "99.99", rpo: zero, network: gcp, team: dba-on-call, failure-domains: separate }
   expected: { footprint: simple-6, entry: cloud-lb }
-  says: [synchronous-commits-wait, cloud-balancer-is-not-proven]
+  says: [quorum-commits-wait, cloud-balancer-is-not-proven]
   because: Google's load balancer replaces HAProxy. The team wants separate layers, which takes three small etcd hosts.
 - id: two-losses-and-drivers
   title: Surviving two database host failures with multi-host drivers
@@ -372,7 +372,7 @@
   told: We have three data centres less than 5 ms apart, and our drivers accept a list of hosts.
   answers: { criticality: mission-critical, availability: "99.99", rpo: zero, sites: three, network: routed, drivers: multi-host, team: dba-on-call, failure-domains: separate }
   expected: { footprint: full-3, entry: multi-host }
-  says: [hosts-spread-over-sites, synchronous-commits-wait, commits-cross-sites]
+  says: [hosts-spread-over-sites, quorum-commits-wait, commits-cross-sites]
   because: Each site has one host, and a replica at another site confirms each commit. The cluster survives the failure of any one site.
 - id: reads-over-three-sites
   title: Three sites with read replicas and one endpoint
@@ -392,7 +392,7 @@
 - id: two-servers-by-hand
   title: Two servers with manual failover
   told: We'll never get a third machine. Half an hour of downtime is fine.
-  answers: { hosts: two, rto: minutes, team: dba-on-call }
+  answers: { backups: own, hosts: two, rto: minutes, team: dba-on-call }
   expected: { footprint: simple-1, entry: direct, standby: server }
   says: [two-servers-promote-manually]
   because: The usual solution is a streaming standby that you promote manually. Automatic failover could leave you with two primaries.

@@ -1,7 +1,7 @@
 # Where the wizard asks each question. A question appears under its section in questionnaire.yaml, in the order
 # of this list. A question that isn't listed is treated as a detail question.
-# Answers are derived in the wizard, and for requests with derive=all. Otherwise, the defaults in questionnaire.yaml
-# apply. List a question after the one that it is derived from. The first of its "cases" that matches wins over its "options".
+# "derive" suggests an omitted answer, in place of its default in questionnaire.yaml.
+# List a question after the one that it is derived from. The first of its "cases" that matches wins over its "options".
 - { question: criticality, place: first }
 - question: workload
   place: first
@@ -10,7 +10,7 @@
     from: criticality
     note: from what the database is for, or its size in GB
     options: {}
-    # Running clusters and requests without a version skip this case.
+    # Running clusters skip this case.
     cases: [{ id: a-lab-is-small, when: { criticality: [lab, internal] }, then: small }]
 - { question: existing-data, place: first, label: Existing database }
 - question: write-load
@@ -26,9 +26,7 @@
     cases: [{ when: { routing: [pooling] }, then: 100-500 }]
 - { question: extensions, label: Preloaded extensions }
 
-- question: availability
-  place: first
-  derive: { from: criticality, on-request: true, note: from what an outage costs, options: { lab: best-effort, internal: best-effort, revenue: "99.95", mission-critical: "99.95" } }
+- { question: availability, place: first }
 - { question: rpo, place: first }
 - question: without-standby
   place: follow-up
@@ -52,15 +50,14 @@
     options: { business: strict, revenue: strict, mission-critical: strict }
     # Quorum commit needs Patroni 4, and strict mode a spare replica.
     # With zero loss, commits wait in any case, and the question above decides on strict mode.
-    # Existing clusters skip the first case, so the later ones still cover minutes.
     cases:
-      - { id: minutes-of-loss-need-no-waiting, when: { rpo: [minutes] }, then: by-need }
+      - { when: { rpo: [minutes] }, then: by-need }
       - { when: { hosts: [one] }, then: by-need }
       - { when: { hosts: [two], etcd: [none] }, then: by-need }
-      - { when: { criticality: [business, revenue, mission-critical], rpo: [minutes, seconds], platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }, then: sync }
-      - { when: { criticality: [business, revenue, mission-critical], rpo: [minutes, seconds], hosts: [two, two-and-witness] }, then: sync }
-      - { when: { criticality: [business, revenue, mission-critical], rpo: [minutes, seconds], hosts: [three], sites: [two-and-witness] }, then: sync }
-      - { when: { criticality: [business, revenue, mission-critical], rpo: [minutes, seconds], reporting: [replica] }, then: sync }
+      - { when: { criticality: [business, revenue, mission-critical], rpo: [seconds], platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }, then: sync }
+      - { when: { criticality: [business, revenue, mission-critical], rpo: [seconds], hosts: [two, two-and-witness] }, then: sync }
+      - { when: { criticality: [business, revenue, mission-critical], rpo: [seconds], hosts: [three], sites: [two-and-witness] }, then: sync }
+      - { when: { criticality: [business, revenue, mission-critical], rpo: [seconds], reporting: [replica] }, then: sync }
       - { when: { platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }, then: by-need }
       - { when: { hosts: [two, two-and-witness] }, then: by-need }
       - { when: { rpo: [zero], without-standby: [stop] }, then: quorum }
@@ -105,9 +102,7 @@
   label: Second site
   # One server keeps a copy, which is all that a second site needs.
   derive: { from: sites, note: from your number of sites, options: {}, cases: [{ when: { sites: [two, distant], hosts: [eight-or-more] }, then: one }] }
-- question: failover-errors
-  place: first
-  derive: { from: criticality, on-request: true, note: from what an outage costs, options: { lab: tolerated, internal: tolerated } }
+- { question: failover-errors, place: first }
 - { question: host-failures, place: first, label: Simultaneous failures }
 - { question: failure-domains, label: Hardware }
 - { question: layers, label: Layers }

@@ -38,10 +38,10 @@ def changes(server: Server, count: int) -> Iterator[tuple[str, Answers, Answers]
     for number in range(2 * count):
         group = "hard" if number % 2 else "ordinary"
         asked = dice.sample(list(questions), 6 if group == "hard" else 3)
-        answers = {"derive": "all", **{one: dice.choice(questions[one]) for one in asked}}
+        answers = {one: dice.choice(questions[one]) for one in asked}
         answers |= UNMET if group == "hard" else {}
         answers |= {"sites": "two"} if number % 4 == 1 else {}
-        last = dice.choice([one for one in answers if one != "derive"])
+        last = dice.choice(list(answers))
         yield group, {**answers, last: dice.choice([one for one in questions[last] if one != answers[last]])}, answers
 
 
@@ -87,7 +87,7 @@ def requests(jars: list[Path], count: int, warm_up: int, port: int, samples: Sam
                 samples[f"{kind}, median (ms)"][jar].append(percentiles[49])
                 samples[f"{kind}, p95 (ms)"][jar].append(percentiles[94])
         for jar, server in servers:
-            samples["default advice page (KB)"][jar].append(len(server.send(Request("/advice?derive=all")).body) / 1000)
+            samples["default advice page (KB)"][jar].append(len(server.send(Request.page("/advice", {})).body) / 1000)
             samples["peak resident memory (MiB)"][jar].append(server.peak_memory())
 
 

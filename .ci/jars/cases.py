@@ -1,11 +1,13 @@
 """The requests that two jars must answer alike."""
 
 import html
+import io
 import itertools
 import json
 import random
 import re
 import urllib.parse
+import zipfile
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
@@ -42,13 +44,12 @@ CLAIMS = [
 
 
 def claims() -> Iterator[Request]:
-    yield from (Request(f"/advice?derive=all&{query}") for query in CLAIMS)
-    yield Request.page("/compare", {"a": "derive=all&hosts=one"})
+    yield from (Request(f"/advice?version=2&{query}") for query in CLAIMS)
     for answers, proxies in [({"criticality": "internal"}, 2), ({"sites": "three"}, 0)]:
         roles = ["postgresql+etcd+haproxy"] * proxies + ["postgresql+etcd"] * (5 - proxies)
         hosts = [{"name": f"db{at}", "address": f"10.8.0.1{at}", "roles": role} for at, role in enumerate(roles, 1)]
         fields = {"hosts": hosts, "vip": "10.8.0.100/24"}
-        yield Request.api("bundle.zip", {"derive": "all", "backups": "own", **answers}, fields)
+        yield Request.api("bundle.zip", {"backups": "own", **answers}, fields)
 
 
 def situations(server: Server) -> list[Answers]:
@@ -89,28 +90,38 @@ def inventory(dice: random.Random) -> dict[str, object]:
 
 
 def with_hosts(told: list[Answers]) -> Iterator[Request]:
-    """Without a version, `derive` and `design` decide which release's cluster the hosts get."""
+    """Hosts without roles, whose number and `design` decide the layout."""
     dice = random.Random(2)
-    derives = [{}, *({"derive": derive} for derive in ["none", "hardware", "all"])]
     designs = [{}, *({"design": design} for design in ["simple", "full", "recommended"])]
-    for derive, design, count in itertools.product(derives, designs, [3, 5, 6, 8]):
+    for design, count in itertools.product(designs, [3, 5, 6, 8]):
         hosts = [{"name": f"db{number}", "address": f"10.8.0.{number + 11}"} for number in range(count)]
         fields = {"hosts": hosts, "vip": "10.8.0.100/24", "backupHostAddress": "10.8.0.90", **design}
         for answers in [{}, {"rpo": "minutes"}, {"network": "aws", "rto": "45s"}, dice.choice(told)]:
-            stated = {question: option for question, option in answers.items() if question != "derive"}
-            yield Request.api("advice", stated | derive, fields)
+            yield Request.api("advice", answers, fields)
 
 
-def version_two(told: list[Answers], questions: Mapping[str, list[str]]) -> Iterator[Request]:
+def changes(told: list[Answers], questions: Mapping[str, list[str]]) -> Iterator[Request]:
     """Asks for each cluster, and then changes one of its answers."""
     dice = random.Random(3)
     for answers in [{}, *told]:
-        stated = {question: option for question, option in answers.items() if question in questions}
-        old = {"version": 2, "answers": stated, "inventory": inventory(dice) if dice.random() < 0.5 else {}}
+        old = {"version": 2, "answers": answers, "inventory": inventory(dice) if dice.random() < 0.5 else {}}
         changed = dice.choice(sorted(questions))
-        new = {**old, "answers": {**stated, changed: dice.choice(questions[changed])}}
+        new = {**old, "answers": {**answers, changed: dice.choice(questions[changed])}}
         yield Request.post("bundle.zip", old)
         yield Request.post("diff", {"old": old, "new": new})
+
+
+def generated_files(server: Server, told: list[Answers]) -> Iterator[Request]:
+    """Sends back the answers.yaml of each zip, as the owner of a running cluster does."""
+    dice = random.Random(4)
+    for answers in told * 3:
+        response = server.send(Request.api("bundle.zip", answers, inventory(dice)))
+        if response.status == 200:
+            with zipfile.ZipFile(io.BytesIO(response.body)) as bundle:
+                name = next(name for name in bundle.namelist() if name.partition("/")[2] == "answers.yaml")
+                text = bundle.read(name).decode()
+            for route in ["advice", "bundle.zip"]:
+                yield Request("/api/v1/" + route, text, {"Content-Type": "application/yaml"})
 
 
 def generated(server: Server) -> Iterator[Request]:
@@ -120,16 +131,16 @@ def generated(server: Server) -> Iterator[Request]:
     yield from map(Request, ["/", "/rules", "/evidence", "/advisor", "/advice"])
     yield from claims()
     yield from with_hosts(told)
-    yield from version_two(told, server.questions())
+    yield from changes(told, server.questions())
+    yield from generated_files(server, told)
     for before, answers in zip(sets[-1:] + sets, sets, strict=False):
-        derived = {**answers, "derive": "all"}
         language = {"Accept-Language": dice.choice(["en", "de"])}
         yield Request.api("advice", answers)
-        yield Request.api("bundle.zip", derived)
-        yield Request.page("/advice", derived, language)
-        yield Request.update({**before, "derive": "all"}, derived)
+        yield Request.api("bundle.zip", answers)
+        yield Request.page("/advice", answers, language)
+        yield Request.update(before, answers)
     for number in range(1500):
-        answers = {**dice.choice(told), "derive": dice.choice(["none", "none", "hardware", "all"])}
+        answers = dict(dice.choice(told))
         answers.update(dice.sample(sorted(dice.choice(sets).items()), 1))
         yield Request.api("advice" if number % 25 else "bundle.zip", answers, inventory(dice))
 

@@ -28,7 +28,8 @@ class Request:
 
     @staticmethod
     def api(path: str, answers: Answers, inventory: Mapping[str, object] | None = None) -> "Request":
-        return Request.post(path, {"answers": answers, "inventory": inventory or {}})
+        # Releases up to 2027.1.4 need the version to give the wizard's cluster.
+        return Request.post(path, {"version": 2, "answers": answers, "inventory": inventory or {}})
 
     @staticmethod
     def post(path: str, body: Mapping[str, object]) -> "Request":
@@ -48,7 +49,7 @@ class Response:
 
 
 def link(path: str, answers: Answers) -> str:
-    return path + "?" + urllib.parse.urlencode(answers) if answers else path
+    return path + "?" + urllib.parse.urlencode({"version": "2", **answers})
 
 
 @dataclass(frozen=True)

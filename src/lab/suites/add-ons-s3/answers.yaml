@@ -9,8 +9,12 @@ answers:
   pooler: session
   backups: s3
   monitoring: prometheus
+  workload: medium
+  without-standby: continue
+  read-age: minute
 inventory:
   # The WAL queue is limited to half of this space, and one script exceeds that limit.
   walDiskGb: 1
   s3Endpoint: 192.0.2.41:9000
   s3Bucket: backups
+  interface: eth0

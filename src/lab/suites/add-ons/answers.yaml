@@ -6,6 +6,11 @@ answers:
   pooler: transaction
   backups: host
   monitoring: prometheus
+  workload: medium
+  without-standby: continue
+  replication: by-need
+  read-age: minute
 inventory:
   # The WAL queue is limited to half of this space, and one script exceeds that limit.
   walDiskGb: 1
+  interface: eth0

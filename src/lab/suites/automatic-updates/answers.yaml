@@ -7,5 +7,8 @@ answers:
   read-scaling: now
   hosts: three
   backups: host
+  workload: medium
+  read-age: minute
 inventory:
   walDiskGb: 4
+  interface: eth0

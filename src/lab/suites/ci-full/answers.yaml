@@ -1,5 +1,4 @@
 # Installs the full design with strict quorum commit, a pooler and backups, switches over, fails over and restores.
-version: 2
 answers:
   criticality: internal
   rto: 30s

@@ -1,5 +1,4 @@
 # Installs the simple design, and fails over.
-version: 2
 answers:
   criticality: internal
   rto: 30s

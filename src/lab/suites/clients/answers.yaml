@@ -2,5 +2,11 @@
 answers:
   criticality: internal
   hosts: three
+  workload: medium
+  rto: 60s
+  read-age: minute
+  backups: none
 inventory:
   walDiskGb: 4
+  interface: eth0
+  probeIntervalSeconds: 5

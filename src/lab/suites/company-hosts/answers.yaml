@@ -1,5 +1,4 @@
 # Installs each zip on hosts with a German locale, Berlin's time zone, umask 077, a dead proxy and no shell for postgres.
-version: 2
 answers:
   criticality: business
 inventory:

@@ -8,5 +8,9 @@ answers:
   hosts: three
   pooler: transaction
   backups: host
+  workload: medium
+  without-standby: continue
+  read-age: minute
 inventory:
   walDiskGb: 4
+  interface: eth0

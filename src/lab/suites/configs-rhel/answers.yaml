@@ -8,6 +8,10 @@ answers:
   hosts: three
   pooler: transaction
   extensions: preloaded
+  workload: medium
+  read-age: minute
+  backups: none
 inventory:
   walDiskGb: 4
   preloadLibraries: [pg_cron]
+  interface: eth0

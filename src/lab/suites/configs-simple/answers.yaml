@@ -1,5 +1,4 @@
 # Installs the simple design from the small zip with its README's commands, fails over, and applies manual changes.
-version: 2
 answers:
   criticality: internal
   rto: 30s

@@ -1,5 +1,5 @@
 # Fails the default cluster over under load, and holds status.yml to what happens.
-answers:
-  derive: all
+answers: {}
 inventory:
   walDiskGb: 4
+  interface: eth0

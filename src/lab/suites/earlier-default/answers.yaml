@@ -1,6 +1,5 @@
 # Gives an earlier release's default cluster today's files while a client writes, and compares their switchovers.
-answers:
-  derive: all
+answers: {}
 inventory:
   cluster: shop
   vip: 10.77.5.50/24
@@ -10,3 +9,4 @@ inventory:
     - { name: db-a, address: 10.77.5.21 }
     - { name: db-b, address: 10.77.5.22 }
     - { name: db-c, address: 10.77.5.23 }
+  interface: eth0

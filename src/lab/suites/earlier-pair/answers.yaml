@@ -7,6 +7,11 @@ answers:
   backups: host
   sites: distant
   connections: under-100
+  without-standby: continue
+  replication: by-need
+  read-age: minute
+  watchdog: none
+  monitoring: none
 inventory:
   cluster: tills
   vip: 10.77.5.50/24
@@ -17,3 +22,4 @@ inventory:
     - { name: db-c, address: 10.77.5.23 }
   standbyVip: 10.77.5.60/24
   standbyHosts: [db-d 10.77.5.31, db-e 10.77.5.32, db-f 10.77.5.33, bk-b 10.77.5.39]
+  interface: eth0

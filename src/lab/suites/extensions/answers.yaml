@@ -6,3 +6,9 @@ answers:
   pooler: transaction
   backups: host
   monitoring: prometheus
+  workload: medium
+  without-standby: continue
+  replication: by-need
+  read-age: minute
+inventory:
+  interface: eth0

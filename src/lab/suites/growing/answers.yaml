@@ -6,7 +6,10 @@ answers:
   pooler: transaction
   backups: s3
   monitoring: none
+  workload: medium
+  read-age: minute
 inventory:
   walDiskGb: 8
   s3Endpoint: 192.0.2.41:9000
   s3Bucket: backups
+  interface: eth0

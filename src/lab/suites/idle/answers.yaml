@@ -1,5 +1,4 @@
 # Compares the CPU time of an idle default cluster, and how soon its VIP moves, with an earlier release.
-version: 2
 answers:
   criticality: business
 inventory:

@@ -10,7 +10,10 @@ answers:
   existing-data: other
   backups: host
   pooler: transaction
+  workload: medium
+  read-age: minute
 inventory:
   walDiskGb: 4
   importedRoles: [shop shop]
   postgresqlSettings: { timezone: Europe/Berlin }
+  interface: eth0

@@ -1,6 +1,5 @@
 # Keeps a running server as a database host, first with two new hosts and then with one spare.
 answers:
-  derive: all
   existing-data: same
   extensions: preloaded
 inventory:
@@ -9,3 +8,4 @@ inventory:
   keptHost: pg1
   importedRoles: [shop shop]
   postgresqlSettings: { timezone: Europe/Berlin }
+  interface: eth0

@@ -1,5 +1,4 @@
 # Rewinds a busy leader with over 3 GB, without an archive to fetch WAL from.
-version: 2
 answers:
   criticality: business
   backups: none

@@ -1,5 +1,4 @@
 # Restores over 3 GB with the script zip, while the backup host reboots. It needs 50 GB of disk.
-version: 2
 answers:
   criticality: business
 inventory:

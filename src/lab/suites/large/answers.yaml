@@ -1,5 +1,4 @@
 # Rewinds, switches over and restores the default cluster with over 3 GB under steady updates. It needs 55 GB of disk.
-version: 2
 answers:
   criticality: business
 inventory:

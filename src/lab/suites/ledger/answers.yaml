@@ -7,5 +7,11 @@ answers:
   without-standby: stop
   reporting: replica
   extensions: preloaded
+  replication: by-need
+  read-age: minute
+  watchdog: none
+  backups: none
+  monitoring: none
 inventory:
   preloadLibraries: [pg_stat_statements, auto_explain]
+  interface: eth0

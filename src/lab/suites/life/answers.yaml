@@ -11,6 +11,8 @@ answers:
   platform: debian-14
   packages: mirror
   postgresql: "18"
+  workload: medium
+  read-age: minute
 inventory:
   walDiskGb: 4
   importedRoles: [shop shop]
@@ -19,3 +21,4 @@ inventory:
     - { name: pg1, address: 192.0.2.11, roles: [postgresql, etcd, haproxy] }
     - { name: pg2, address: 192.0.2.12, roles: [postgresql, etcd, haproxy] }
     - { name: pg3, address: 192.0.2.13, roles: [postgresql, etcd, haproxy] }
+  interface: eth0

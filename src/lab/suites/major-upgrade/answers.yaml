@@ -9,3 +9,9 @@ answers:
   platform: debian-14
   packages: mirror
   postgresql: "18"
+  workload: medium
+  without-standby: continue
+  replication: by-need
+  read-age: minute
+inventory:
+  interface: eth0

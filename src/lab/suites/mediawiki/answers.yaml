@@ -4,5 +4,9 @@ answers:
   rto: 60s
   read-scaling: now
   hosts: three
+  workload: medium
+  read-age: minute
+  backups: none
 inventory:
   walDiskGb: 4
+  interface: eth0

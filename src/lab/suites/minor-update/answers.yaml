@@ -9,3 +9,8 @@ answers:
   platform: debian-12
   read-scaling: now
   hosts: three
+  workload: medium
+  without-standby: continue
+  read-age: minute
+inventory:
+  interface: eth0

@@ -1,7 +1,7 @@
 # Runs the three replication modes through the same six failures, and strict mode through its emergencies.
 answers:
-  derive: all
   monitoring: none
   replication: by-need
 inventory:
   walDiskGb: 4
+  interface: eth0

@@ -5,5 +5,9 @@ answers:
   rpo: seconds
   hosts: two
   backups: host
+  workload: medium
+  read-age: minute
+  read-fallback: nowhere
 inventory:
   walDiskGb: 4
+  size: simple-1

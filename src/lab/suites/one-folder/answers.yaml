@@ -3,8 +3,12 @@ answers:
   criticality: internal
   rto: 30s
   rpo: seconds
+  workload: medium
+  read-age: minute
+  backups: none
 inventory:
   walDiskGb: 4
   locale: en_US.UTF-8
   extensionPackages: [postgis]
   databaseRoles: [app postgres createdb=yes]
+  interface: eth0

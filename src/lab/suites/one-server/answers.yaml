@@ -7,5 +7,8 @@ answers:
   pooler: transaction
   backups: host
   monitoring: prometheus
+  workload: medium
+  read-age: minute
 inventory:
   walDiskGb: 4
+  interface: eth0

@@ -7,5 +7,10 @@ answers:
   hosts: three
   pooler: transaction
   backups: host
+  workload: medium
+  without-standby: continue
+  replication: by-need
+  read-age: minute
 inventory:
   walDiskGb: 4
+  interface: eth0

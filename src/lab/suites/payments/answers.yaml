@@ -12,5 +12,10 @@ answers:
   storage: nvme
   team: dba-on-call
   hosts: five
+  read-age: minute
+  watchdog: none
+  backups: none
+  monitoring: none
 inventory:
   walDiskGb: 4
+  interface: eth0

@@ -1,5 +1,4 @@
 # Gives the previous release's Ansible zip today's files, and restores backups from before and after.
-version: 2
 answers:
   criticality: business
 inventory:

@@ -6,6 +6,9 @@ answers:
   replication: strict
   hosts: three
   backups: s3
+  workload: medium
+  without-standby: continue
+  read-age: minute
 inventory:
   # The archive's queue then holds 32 files.
   walDiskGb: 1
@@ -13,3 +16,4 @@ inventory:
     wal_keep_size: 256MB
   s3Endpoint: 192.0.2.41:9000
   s3Bucket: backups
+  interface: eth0

@@ -2,5 +2,9 @@
 answers:
   criticality: internal
   backups: none
+  workload: medium
+  rto: 60s
+  read-age: minute
 inventory:
   walDiskGb: 4
+  interface: eth0

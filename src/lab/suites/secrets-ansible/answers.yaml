@@ -6,6 +6,10 @@ answers:
   replication: strict
   hosts: three
   backups: host
+  workload: medium
+  without-standby: continue
+  read-age: minute
 inventory:
   databaseRoles:
   - billing billing=owner
+  interface: eth0

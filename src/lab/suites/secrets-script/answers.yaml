@@ -1,5 +1,4 @@
 # Gives an earlier script zip's cluster today's files. Two clones take turns, and then recover their lost secrets.
-version: 2
 answers:
   criticality: business
 inventory:

@@ -1,5 +1,5 @@
 # Plays a random sequence of failures and chores on the default cluster.
-answers:
-  derive: all
+answers: {}
 inventory:
   walDiskGb: 4
+  interface: eth0

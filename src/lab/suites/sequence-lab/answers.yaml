@@ -9,6 +9,6 @@ answers:
   rpo: minutes
   failover-errors: tolerated
   team: none
-  derive: all
 inventory:
   walDiskGb: 4
+  interface: eth0

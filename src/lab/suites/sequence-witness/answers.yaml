@@ -1,6 +1,6 @@
 # Plays a random sequence of failures and chores on two hosts with a witness.
 answers:
   hosts: two-and-witness
-  derive: all
 inventory:
   walDiskGb: 4
+  interface: eth0

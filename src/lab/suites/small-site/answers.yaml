@@ -9,6 +9,10 @@ answers:
   hosts: three
   read-scaling: now
   pooler: transaction
+  workload: medium
+  read-age: minute
+  backups: none
 inventory:
   walDiskGb: 4
   standbyHosts: [pg1-b 198.51.100.11]
+  interface: eth0

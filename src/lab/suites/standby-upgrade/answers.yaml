@@ -8,5 +8,9 @@ answers:
   platform: debian-14
   packages: mirror
   postgresql: "18"
+  workload: medium
+  read-age: minute
+  read-fallback: nowhere
 inventory:
   walDiskGb: 4
+  size: simple-1

@@ -6,5 +6,11 @@ answers:
   read-scaling: now
   hosts: three
   pooler: transaction
+  workload: medium
+  without-standby: continue
+  replication: by-need
+  read-age: minute
+  backups: none
 inventory:
   walDiskGb: 4
+  interface: eth0

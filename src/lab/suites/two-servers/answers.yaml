@@ -4,5 +4,9 @@ answers:
   rto: minutes
   rpo: seconds
   hosts: two
+  workload: medium
+  read-fallback: nowhere
+  backups: none
 inventory:
   walDiskGb: 6
+  interface: eth0

@@ -7,5 +7,11 @@ answers:
   pooler: transaction
   backups: host
   monitoring: prometheus
+  workload: medium
+  without-standby: continue
+  replication: by-need
+  read-age: minute
+  second-site: by-need
 inventory:
   walDiskGb: 6
+  interface: eth0

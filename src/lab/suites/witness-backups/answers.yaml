@@ -5,5 +5,9 @@ answers:
   rpo: zero
   hosts: two-and-witness
   backups: witness
+  workload: medium
+  read-age: minute
+  read-fallback: nowhere
 inventory:
   walDiskGb: 8
+  interface: eth0

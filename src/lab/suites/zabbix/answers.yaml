@@ -4,5 +4,10 @@ answers:
   workload: small
   connections: under-100
   rto: minutes
+  write-load: moderate
+  backups: none
 inventory:
   walDiskGb: 4
+  interface: eth0
+  databaseMemoryGb: 12
+  databaseCores: 4

@@ -5,7 +5,6 @@
 # Enter your answers and addresses, then run: java -jar pg-ha-advisor.jar bundle answers.yaml --output .
 # Add --files configs for an install script instead of Ansible.
 # Every question also takes not-sure. "Later" says what a new value does to a running cluster.
-version: 2
 answers:
 @for(var answer : file.plan().advice().answers().all())
 ${"  "}# ${answer.question().text()} Later: ${FieldEffect.words(file.plan().advice().answers().questionnaire(), answer.question().id()).english()}.

@@ -18,6 +18,19 @@ check_change() {
 	refuse_if_any
 }
 
+# Our drop-ins show which roles this host has. An interrupted installation has only some of them, but runs nothing.
+refuse_other_layout() {
+	installed= wanted= running=
+	for service in etcd patroni haproxy keepalived; do
+		case " $services " in *" $service "*) wanted="$wanted $service" ;; esac
+		[ -e /etc/systemd/system/$service.service.d/pg-ha.conf ] || continue
+		installed="$installed $service"
+		if [ -e $state/copied ] || systemctl -q is-active $service 2>/dev/null; then running=yes; fi
+	done
+	[ -z "$running" ] || [ "$installed" = "$wanted" ] ||
+		fail "nothing was changed, because this host runs$installed, but these files are for another layout, in which it runs: $services. Generate the files from the answers.yaml that you installed last"
+}
+
 # A change only replaces some files, so it relies on the host having all others.
 check_design() {
 	replaced=" $* " missing=

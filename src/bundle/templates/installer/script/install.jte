@@ -228,7 +228,7 @@ folder=./$host
 [ -d "$folder/etc" ] || [ ! -d "hosts/$host" ] || folder=hosts/$host
 verb=@raw${1:-}@endraw
 [ $# -eq 0 ] || shift
-case $verb in "" | files | check | recheck | apply | certificates) refuse_other_secrets ;; esac
+case $verb in "" | files | check | recheck | apply | certificates) refuse_other_layout; refuse_other_secrets ;; esac
 
 case $verb in
 "")

@@ -45,8 +45,8 @@ class ModularityTests {
 	/** Each package can use only the packages listed before it. */
 	private static final List<String> DIRECTION = List.of("text", "yaml", "questionnaire", "rules", "plan", "forecast",
 			"bundle", "component", "advice", "request", "report", "review", "cli", "store", "web", "web.server",
-			"web.language", "web.hosts", "web.input", "web.files", "web.compare", "web.wizard", "web.landing",
-			"web.catalogue", "web.reports", "web.change", "web.review", "web.api");
+			"web.language", "web.hosts", "web.input", "web.files", "web.wizard", "web.landing", "web.catalogue",
+			"web.reports", "web.change", "web.review", "web.api");
 
 	private static final ApplicationModules MODULES = ApplicationModules.of(AdvisorApplication.class);
 

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.advice;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-import dev.pghaadvisor.advice.earlier.EarlierSuggestions;
+import dev.pghaadvisor.advice.intent.ImpliedAnswers;
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.layout.Layout;
 import dev.pghaadvisor.advice.layout.LayoutNotices;
@@ -29,7 +28,6 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.Advice;
-import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleFileException;
 import org.jspecify.annotations.Nullable;
@@ -122,7 +120,7 @@ public final class Advisor {
 	}
 
 	private List<Object> shape(Map<String, String> answers) {
-		Advice advice = this.ruleBook.advise(Answers.of(questionnaire(), answers));
+		Advice advice = this.ruleBook.advise(Answers.recorded(questionnaire(), answers));
 		return (advice.design() == null) ? List.of() : List.of(advice.design(),
 				advice.settings().value(Footprint.CHOICE), advice.settings().value(ClientAccess.CHOICE));
 	}
@@ -136,22 +134,29 @@ public final class Advisor {
 	 * is invalid
 	 */
 	public Evaluation evaluate(Map<String, String> answers, Map<String, ?> inventory) {
+		return evaluate(Intent.of(Answers.of(questionnaire(), answers), inventory));
+	}
+
+	/** Every request arrives here, once it has been read. */
+	public Evaluation evaluate(Intent asked) {
 		this.effort.evaluations().increment();
-		Intent intent = Requests.read(this.ruleBook, answers, inventory);
+		Intent intent = ImpliedAnswers.addTo(asked);
 		Optional<Layout> layout = new Planner(this.ruleBook, intent).layout();
 		if (layout.isEmpty()) {
 			return Evaluation.blocked(this.ruleBook.advise(intent.answers()));
 		}
 		PlanBuilder builder = new PlanBuilder(intent, layout.get());
 		ClusterPlan plan = builder.plan();
-		List<Finding> notices = new ArrayList<>(builder.notices(plan));
-		EarlierSuggestions.replicationNotice(intent, plan).ifPresent(notices::add);
-		return Evaluation.of(this.ruleBook, Assessment.of(plan), notices, layout.get().causes());
+		return Evaluation.of(this.ruleBook, Assessment.of(plan), builder.notices(plan), layout.get().causes());
 	}
 
 	/** Like {@link #evaluate}, with an explanation that is calculated on demand. */
 	public Recommendation consult(Map<String, String> answers, Map<String, ?> inventory) {
 		return explain(evaluate(answers, inventory));
+	}
+
+	public Recommendation consult(Intent asked) {
+		return explain(evaluate(asked));
 	}
 
 	/**

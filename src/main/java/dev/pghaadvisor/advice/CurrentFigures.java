@@ -15,7 +15,6 @@ import dev.pghaadvisor.forecast.evidence.EvidenceTable;
 import dev.pghaadvisor.forecast.evidence.Timers;
 import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.rules.Preset;
 
 /**
@@ -52,7 +51,7 @@ public record CurrentFigures(List<Cluster> clusters) {
 
 	public static CurrentFigures of(Advisor advisor) {
 		List<Preset> presets = advisor.ruleBook().presets();
-		Predicate<Evidence> usual = recordingOf(advisor, Derive.wizardDefaults(advisor.questionnaire()));
+		Predicate<Evidence> usual = recordingOf(advisor, Map.of());
 		Map<Preset, Predicate<Evidence>> recorded = presets.stream()
 			.collect(Collectors.toMap(Function.identity(), (preset) -> recordingOf(advisor, preset.answers())));
 		List<Evidence> latest = Stream.concat(Stream.of(usual), recorded.values().stream())

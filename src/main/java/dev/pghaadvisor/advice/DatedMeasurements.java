@@ -2,12 +2,14 @@ package dev.pghaadvisor.advice;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+import dev.pghaadvisor.advice.intent.ImpliedAnswers;
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.planner.PlanBuilder;
 import dev.pghaadvisor.advice.planner.Planner;
@@ -21,11 +23,14 @@ import dev.pghaadvisor.forecast.outage.ClusterFacts;
 import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Message;
@@ -60,7 +65,7 @@ final class DatedMeasurements {
 	 */
 	private static boolean isCurrent(Evidence evidence, RuleBook book) {
 		try {
-			return planRecording(book, evidence.answers(), evidence.shape().nodes())
+			return planRecording(book, evidence.options(), evidence.shape().nodes())
 				.filter((plan) -> Components.fingerprint(plan).equals(evidence.bundleSha256()))
 				.isPresent();
 		}
@@ -73,15 +78,22 @@ final class DatedMeasurements {
 	 * Plans a recording's answers on its hosts, which today's advice might not choose.
 	 */
 	static Optional<ClusterPlan> planRecording(RuleBook book, Map<String, String> answers, Nodes nodes) {
-		Intent asNew = Requests.read(book, answers, Map.of(Built.DESIGN, nodes.design().id()));
+		Answers recorded = Answers.recorded(book.questionnaire(), answers);
+		Intent asNew = ImpliedAnswers.addTo(Intent.of(recorded, inLab(new AskedCluster.New(nodes.design()))));
 		return new Planner(book, asNew).layout().map((today) -> {
 			if (today.nodes().equals(nodes)) {
 				return new PlanBuilder(asNew, today).plan();
 			}
-			Intent asBuilt = Requests.read(book, today.advice().answers().settled(),
-					new Built(nodes, today.shape().entry()).toMap());
+			Intent asBuilt = Intent.of(asNew.answers(), new Built(nodes, today.shape().entry()).toMap());
 			return new PlanBuilder(asBuilt, new Planner(book, asBuilt).layout().orElseThrow()).plan();
 		});
+	}
+
+	/** The lab names its hosts' interface. */
+	private static Map<String, String> inLab(AskedCluster cluster) {
+		Map<String, String> fields = new HashMap<>(cluster.toMap());
+		fields.put(InventoryFields.INTERFACE.id(), "eth0");
+		return fields;
 	}
 
 	boolean withEarlierFiles(Evidence evidence) {

@@ -11,6 +11,7 @@ import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.requirement.Requirement;
 import dev.pghaadvisor.forecast.requirement.Shortfalls;
+import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
@@ -167,7 +168,7 @@ public final class Explanation {
 			return true;
 		}
 		return this.tradeOffs.trials()
-			.of(change, Map.of())
+			.of(change, AskedCluster.RECOMMENDED)
 			.filter((trial) -> trial.nodes().design() == design)
 			.isPresent();
 	}
@@ -247,14 +248,14 @@ public final class Explanation {
 	/** What an answer that leads to the other design gives up. */
 	public Optional<List<Message>> costsOfFlip(Map<String, String> change) {
 		return Optional.ofNullable(this.tradeOffs)
-			.flatMap((all) -> all.trials().of(change, Map.of()).map(all::ofOtherDesign));
+			.flatMap((all) -> all.trials().of(change, AskedCluster.RECOMMENDED).map(all::ofOtherDesign));
 	}
 
 	/** The cluster that other answers would get. */
 	public Optional<Assessment> clusterWith(Map<String, String> change) {
 		return Optional.ofNullable(this.tradeOffs)
 			.filter((all) -> this.book.questionnaire().offers(change))
-			.flatMap((all) -> all.trials().of(change, Map.of()))
+			.flatMap((all) -> all.trials().of(change, AskedCluster.RECOMMENDED))
 			.map(Trial::assessment);
 	}
 

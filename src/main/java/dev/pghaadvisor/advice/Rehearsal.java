@@ -65,7 +65,7 @@ public final class Rehearsal {
 			for (Question question : book.questionnaire().questions()) {
 				answers.put(question.id(), question.options().get(random.nextInt(question.options().size())).id());
 			}
-			if (book.advise(Answers.of(book.questionnaire(), answers)).design() != null) {
+			if (book.advise(Answers.recorded(book.questionnaire(), answers)).design() != null) {
 				rehearsal.play(null, answers);
 				plans++;
 			}
@@ -87,7 +87,7 @@ public final class Rehearsal {
 
 	private String wrong(Map<String, String> answers) {
 		try {
-			plan(this.book.advise(Answers.of(this.book.questionnaire(), answers)));
+			plan(this.book.advise(Answers.recorded(this.book.questionnaire(), answers)));
 			return "";
 		}
 		catch (IllegalArgumentException | IllegalStateException ex) {

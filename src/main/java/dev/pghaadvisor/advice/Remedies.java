@@ -20,6 +20,7 @@ import dev.pghaadvisor.forecast.requirement.Requirements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Reads;
+import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
@@ -69,16 +70,18 @@ final class Remedies {
 	private Optional<Remedy> find(Requirement requirement) {
 		String question = requirement.question();
 		boolean own = this.tradeOffs.hasOwnLayout() || !this.plan.inventory().isExample();
-		Map<String, String> same = Built.of(this.plan.shape()).toMap();
+		AskedCluster same = new AskedCluster.Recorded(Built.of(this.plan.shape()));
 
-		List<Map<String, String>> layouts = new ArrayList<>();
+		List<AskedCluster> layouts = new ArrayList<>();
 		if (own) {
 			layouts.add(same);
-			oneRoleMore().keySet().forEach((nodes) -> layouts.add(new Built(nodes, this.plan.shape().entry()).toMap()));
+			oneRoleMore().keySet()
+				.forEach(
+						(nodes) -> layouts.add(new AskedCluster.Recorded(new Built(nodes, this.plan.shape().entry()))));
 		}
-		layouts.add(Map.of());
+		layouts.add(AskedCluster.RECOMMENDED);
 		Design other = this.plan.shape().design().other();
-		Map<String, String> otherDesign = Map.of(Built.DESIGN, other.id());
+		AskedCluster otherDesign = new AskedCluster.New(other);
 		boolean withinReach = isWithinReach(question);
 		if (withinReach && this.plan.advice().allows(other)) {
 			layouts.add(otherDesign);
@@ -87,13 +90,13 @@ final class Remedies {
 		for (Predicate<Trial> good : List
 			.of(meets.and((trial) -> this.tradeOffs.current().missed().containsAll(trial.missed())), meets)) {
 
-			Optional<Trial> winner = lostAgainstOtherDesign() ? trial(Map.of(), Map.of()).filter(good)
+			Optional<Trial> winner = lostAgainstOtherDesign() ? trial(Map.of(), AskedCluster.RECOMMENDED).filter(good)
 					: Optional.empty();
 			if (winner.isPresent()) {
 				// The recommended design comes before any other answer.
 				return Optional.of(remedy(question, Map.of(), winner.get(), own, false));
 			}
-			for (Map<String, String> layout : layouts) {
+			for (AskedCluster layout : layouts) {
 				Optional<Map<String, String>> change = smallest(levers(question), layout, good);
 				if (change.isPresent()) {
 					return Optional.of(remedy(question, change.get(), trial(change.get(), layout).orElseThrow(), own,
@@ -101,7 +104,7 @@ final class Remedies {
 				}
 			}
 		}
-		Map<String, String> kept = own ? same : Map.of();
+		AskedCluster kept = own ? same : AskedCluster.RECOMMENDED;
 		for (Map<String, String> change : withinReach ? lastResorts(question) : List.<Map<String, String>>of()) {
 			Optional<Trial> trial = trial(change, kept).filter(meets.and(Trial::isSound));
 			if (trial.isPresent()) {
@@ -121,7 +124,7 @@ final class Remedies {
 	 * pulled.
 	 */
 	private boolean isWithinReach(String question) {
-		return trial(pulled(levers(question)), Map.of())
+		return trial(pulled(levers(question)), AskedCluster.RECOMMENDED)
 			.map((best) -> best.meets(question) || Requirements.isWithinReach(question, best.assessment()))
 			.orElse(true);
 	}
@@ -196,7 +199,7 @@ final class Remedies {
 	}
 
 	/** Pulls every lever, then releases each as far as possible, the dearest first. */
-	private Optional<Map<String, String>> smallest(Map<String, List<String>> levers, Map<String, String> layout,
+	private Optional<Map<String, String>> smallest(Map<String, List<String>> levers, AskedCluster layout,
 			Predicate<Trial> good) {
 		Map<String, String> change = pulled(levers);
 		if (trial(change, layout).filter(good).isEmpty()) {
@@ -222,7 +225,7 @@ final class Remedies {
 		return trial(change, layout).filter(Trial::isSound).map((sound) -> change);
 	}
 
-	private Optional<Trial> trial(Map<String, String> change, Map<String, String> layout) {
+	private Optional<Trial> trial(Map<String, String> change, AskedCluster layout) {
 		return this.tradeOffs.trials().of(change, layout);
 	}
 
@@ -267,7 +270,7 @@ final class Remedies {
 	}
 
 	/** Names the strictest answer that this cluster meets. */
-	private Remedy lowered(String question, Map<String, String> layout, Predicate<Trial> meets) {
+	private Remedy lowered(String question, AskedCluster layout, Predicate<Trial> meets) {
 		Question asked = this.book.questionnaire().question(question);
 		List<Option> laxer = new ArrayList<>(asked.options()
 			.stream()

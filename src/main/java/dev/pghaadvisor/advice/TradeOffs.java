@@ -13,6 +13,7 @@ import dev.pghaadvisor.advice.layout.Standing;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.outage.OutageBound;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
@@ -90,7 +91,7 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 				|| plan().advice().answers().get(HostsAvailable.CHOICE) != HostsAvailable.EIGHT) {
 			return Optional.empty();
 		}
-		return this.trials.of(change, Map.of())
+		return this.trials.of(change, AskedCluster.RECOMMENDED)
 			.filter((trial) -> trial.meets("layers") && trial.machines() > this.current.machines())
 			.map((trial) -> new Remedy(Stream.of(Role.ETCD, Role.HAPROXY)
 				.filter((role) -> nodes.has(role) && nodes.roles().get(0).contains(role))
@@ -98,8 +99,8 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 				.reduce(Message.NONE, Message::then), change, of(trial)));
 	}
 
-	private Map<String, String> keptLayout() {
-		return hasOwnLayout() ? Built.of(plan().shape()).toMap() : Map.of();
+	private AskedCluster keptLayout() {
+		return hasOwnLayout() ? new AskedCluster.Recorded(Built.of(plan().shape())) : AskedCluster.RECOMMENDED;
 	}
 
 	/** Another replication mode, if that meets as much. */
@@ -118,7 +119,7 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 		}
 		for (HostsAvailable limit : List.of(HostsAvailable.THREE, HostsAvailable.FIVE)) {
 			Map<String, String> change = Map.of(HostsAvailable.CHOICE.id(), limit.id());
-			Optional<Trial> smaller = asGood(change, Map.of())
+			Optional<Trial> smaller = asGood(change, AskedCluster.RECOMMENDED)
 				.filter((trial) -> trial.nodes().design() == plan().shape().design()
 						&& trial.nodes().hosts() < plan().hosts().size() && !trial.isLessDurableThan(this.current));
 			if (smaller.isPresent()) {
@@ -138,13 +139,13 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 			return Optional.empty();
 		}
 		Map<String, String> change = Map.of(question, option);
-		return asGood(change, Map.of()).filter((trial) -> trial.machines() < this.current.machines())
+		return asGood(change, AskedCluster.RECOMMENDED).filter((trial) -> trial.machines() < this.current.machines())
 			.map((trial) -> new Remedy(
 					Message.of("offer.smaller." + question + "." + option, trial.machines(), this.current.machines()),
 					change, of(trial)));
 	}
 
-	private Optional<Trial> asGood(Map<String, String> change, Map<String, String> layout) {
+	private Optional<Trial> asGood(Map<String, String> change, AskedCluster layout) {
 		if (!this.book.questionnaire().offers(change)) {
 			return Optional.empty();
 		}
@@ -156,7 +157,7 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 		if (!plan().advice().allows(design)) {
 			return Optional.empty();
 		}
-		return this.trials.of(Map.of(), Map.of(Built.DESIGN, design.id()))
+		return this.trials.of(Map.of(), new AskedCluster.New(design))
 			.filter((trial) -> trial.nodes().design() == design);
 	}
 

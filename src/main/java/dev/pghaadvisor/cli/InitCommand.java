@@ -8,9 +8,6 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.inventory.InventoryFields;
-import dev.pghaadvisor.plan.network.InterfaceName;
-import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.rules.Preset;
@@ -39,7 +36,7 @@ final class InitCommand implements Runnable {
 	@Override
 	public void run() {
 		Advisor advisor = this.rules.advisor();
-		Map<String, String> answers = new HashMap<>(Map.of(Derive.KEY, Derive.ALL.id()));
+		Map<String, String> answers = new HashMap<>();
 		if (this.preset != null) {
 			List<Preset> presets = advisor.ruleBook().presets();
 			answers.putAll(presets.stream()
@@ -49,8 +46,7 @@ final class InitCommand implements Runnable {
 						+ presets.stream().map(Preset::id).collect(Collectors.joining(" or ")) + "."))
 				.answers());
 		}
-		ClusterPlan plan = Input.plan(Advised.of(advisor,
-				new ClusterRequest(answers, Map.of(InventoryFields.INTERFACE.id(), InterfaceName.AUTO.value()), null)));
+		ClusterPlan plan = Input.plan(Advised.of(advisor, new ClusterRequest(answers, Map.of(), null)));
 		Objects.requireNonNull(this.spec).commandLine().getOut().print(new StartingFile(plan).text());
 	}
 

@@ -19,6 +19,7 @@ import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.Sha256;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.InventoryField;
@@ -53,7 +54,8 @@ final class OwnAnswers {
 	static Bundle keptIn(Bundle bundle, Path file, Advisor advisor, ClusterPlan plan, boolean running)
 			throws IOException {
 		byte[] own = Files.readAllBytes(file);
-		boolean statesLayout = Built.isIn(AnswersYaml.read(AnswersYaml.NAME, own).request().inventory());
+		boolean statesLayout = AskedCluster.read(AnswersYaml.read(AnswersYaml.NAME, own).request().inventory())
+			.isRecorded();
 		if (!running && !statesLayout || describes(own, advisor, plan)) {
 			return with(bundle, own);
 		}

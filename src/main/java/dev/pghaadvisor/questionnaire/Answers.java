@@ -6,8 +6,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 import dev.pghaadvisor.yaml.Nearest;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +27,7 @@ public final class Answers {
 
 	private final Map<String, String> options = new HashMap<>();
 
-	private final Derive derive;
+	private final boolean recorded;
 
 	private final Map<String, String> facts;
 
@@ -37,12 +35,12 @@ public final class Answers {
 
 	private final Map<String, String> adjustments;
 
-	private Answers(Questionnaire questionnaire, List<Answer> all, Derive derive, Map<String, String> facts,
+	private Answers(Questionnaire questionnaire, List<Answer> all, boolean recorded, Map<String, String> facts,
 			Map<String, String> raw, Map<String, String> adjustments) {
 		this.facts = facts;
 		this.raw = raw;
 		this.adjustments = adjustments;
-		this.derive = derive;
+		this.recorded = recorded;
 		this.questionnaire = questionnaire;
 		this.all = all;
 		for (Answer answer : all) {
@@ -52,19 +50,27 @@ public final class Answers {
 	}
 
 	/**
-	 * Reads raw answers.
+	 * Reads raw answers, and suggests the omitted ones as the wizard does.
 	 * @throws InvalidAnswersException if a question or an option is unknown
 	 */
 	public static Answers of(Questionnaire questionnaire, Map<String, String> raw) {
-		return of(questionnaire, raw, Map.of(), Map.of());
+		return of(questionnaire, raw, false, Map.of(), Map.of());
 	}
 
-	private static Answers of(Questionnaire questionnaire, Map<String, String> raw, Map<String, String> facts,
-			Map<String, String> adjustments) {
+	/**
+	 * Reads the answers that a cluster was built with. An omitted one is its question's
+	 * default, because a suggestion would change that cluster.
+	 * @throws InvalidAnswersException if a question or an option is unknown
+	 */
+	public static Answers recorded(Questionnaire questionnaire, Map<String, String> raw) {
+		return of(questionnaire, raw, true, Map.of(), Map.of());
+	}
+
+	private static Answers of(Questionnaire questionnaire, Map<String, String> raw, boolean recorded,
+			Map<String, String> facts, Map<String, String> adjustments) {
 		List<InputError> errors = new ArrayList<>();
 		raw.forEach((id, option) -> {
-			if (errors.size() < MAX_ERRORS && !questionnaire.asks(id) && !id.equals(Derive.KEY)
-					&& !id.equals(RequestVersion.KEY)) {
+			if (errors.size() < MAX_ERRORS && !questionnaire.asks(id)) {
 				List<String> ids = questionnaire.questions().stream().map(Question::id).toList();
 				errors.add(new InputError(shown(id), "This question doesn't exist" + nearest(id, ids), ids));
 			}
@@ -82,20 +88,15 @@ public final class Answers {
 						"'" + shown(given) + "' isn't an option" + nearest(given, valid), valid));
 			}
 		}
-		Derive derive = derive(questionnaire, raw, errors);
 		if (!errors.isEmpty()) {
 			throw new InvalidAnswersException(errors);
 		}
 		all.replaceAll((answer) -> adjusted(answer, adjustments.get(answer.question().id())));
-		Answers answers = new Answers(questionnaire, all, derive, facts, new HashMap<>(raw), adjustments);
-		if (derive == Derive.ALL) {
-			// In the wizard's order, because an answer can follow from a derived answer.
-			// The second pass is for cases that name a later question.
-			for (int pass = 0; pass < 2; pass++) {
-				for (Prompt prompt : questionnaire.prompts()) {
-					answers.fillIn(prompt);
-				}
-			}
+		Answers answers = new Answers(questionnaire, all, recorded, facts, new HashMap<>(raw), adjustments);
+		// In the wizard's order, because an answer can follow from a derived answer.
+		// The second pass is for cases that name a later question.
+		for (int pass = 0; pass < 2; pass++) {
+			questionnaire.prompts().forEach(answers::fillIn);
 		}
 		return answers;
 	}
@@ -114,25 +115,6 @@ public final class Answers {
 		return (option == null || !omitted && answer.option().id().equals(option)) ? answer
 				: new Answer(answer.question(), answer.question().option(option),
 						omitted ? AnswerSource.DERIVED : AnswerSource.CHANGED);
-	}
-
-	private static Derive derive(Questionnaire questionnaire, Map<String, String> raw, List<InputError> errors) {
-		Optional<RequestVersion> version = RequestVersion.among(raw, questionnaire);
-		if (version.isEmpty()) {
-			errors.add(RequestVersion.UNKNOWN);
-		}
-		if (questionnaire.asks(Derive.KEY)) {
-			return Derive.NONE;
-		}
-		String typed = raw.get(Derive.KEY);
-		if (typed == null) {
-			return version.equals(Optional.of(RequestVersion.TWO)) ? Derive.ALL : Derive.NONE;
-		}
-		return Named.find(Derive.class, typed).orElseGet(() -> {
-			errors.add(new InputError(Derive.KEY, "'" + shown(typed) + "' isn't an option",
-					Stream.of(Derive.values()).map(Named::id).toList()));
-			return Derive.NONE;
-		});
 	}
 
 	/** Only called before the answers are handed out. */
@@ -179,18 +161,19 @@ public final class Answers {
 		return isAsked(question) ? unadjusted(question) : answer(question);
 	}
 
-	public RequestVersion version() {
-		return RequestVersion.among(this.raw, this.questionnaire).orElseThrow();
-	}
-
-	public Derive derive() {
-		return this.derive;
-	}
-
 	/** Returns whether this question's answer is derived if the user leaves it out. */
 	public boolean derives(String question) {
-		return this.derive == Derive.ALL
-				&& this.questionnaire.prompt(question).derive().filter(Prompt.Derivation::isAutomatic).isPresent();
+		return !this.recorded && this.questionnaire.suggests(question);
+	}
+
+	/** Returns whether these are {@link #recorded} answers, none of which we replace. */
+	public boolean isRecorded() {
+		return this.recorded;
+	}
+
+	/** Returns whether every question has a stated answer, as in a loaded file's form. */
+	public boolean isComplete() {
+		return this.raw.size() == this.all.size();
 	}
 
 	/** The selected option for each question. */
@@ -231,47 +214,37 @@ public final class Answers {
 				given.put(answer.question().id(), stated);
 			}
 		}
-		if (this.derive == Derive.ALL) {
-			given.put(Derive.KEY, Derive.ALL.id());
-		}
-		return given;
+		return this.recorded ? this.questionnaire.withoutOpenAnswers(given) : given;
 	}
 
 	/**
-	 * Returns the non-default answers in order, including derived and "not sure" answers.
-	 * Files and reports store these, so that later rules can't derive different answers.
+	 * Returns the request that gives exactly these answers, whatever later rules suggest.
+	 * It only omits the defaults that are never derived.
 	 */
 	public Map<String, String> settled() {
-		Map<String, String> given = new LinkedHashMap<>();
-		for (Answer answer : this.all) {
-			if (answer.source() == AnswerSource.ASSUMED) {
-				given.put(answer.question().id(), Question.NOT_SURE);
-			}
-			else if (!answer.option().id().equals(answer.question().defaultOption())) {
-				given.put(answer.question().id(), answer.option().id());
-			}
-		}
-		return given;
+		return this.questionnaire.withoutOpenAnswers(unusual());
 	}
 
-	/**
-	 * Adds this request's version to other answers, so that they get the same
-	 * suggestions.
-	 */
-	public Map<String, String> inSameVersion(Map<String, String> others) {
-		Map<String, String> request = new LinkedHashMap<>(others);
-		if (this.derive == Derive.ALL && version() == RequestVersion.TWO) {
-			request.put(RequestVersion.KEY, RequestVersion.LATEST);
+	/** Returns the answers that differ from their question's default, and "not sure". */
+	public Map<String, String> unusual() {
+		Map<String, String> unusual = new LinkedHashMap<>();
+		for (Answer answer : this.all) {
+			if (answer.source() == AnswerSource.ASSUMED) {
+				unusual.put(answer.question().id(), Question.NOT_SURE);
+			}
+			else if (!answer.option().id().equals(answer.question().defaultOption())) {
+				unusual.put(answer.question().id(), answer.option().id());
+			}
 		}
-		return request;
+		return unusual;
 	}
 
 	public Answers with(Map<String, String> change) {
-		Map<String, String> request = inSameVersion(given());
+		Map<String, String> request = new HashMap<>(this.raw);
 		request.putAll(change);
 		Map<String, String> kept = new HashMap<>(this.adjustments);
 		kept.keySet().removeAll(change.keySet());
-		return of(this.questionnaire, request, this.facts, kept);
+		return of(this.questionnaire, request, this.recorded, this.facts, kept);
 	}
 
 	/**
@@ -281,7 +254,7 @@ public final class Answers {
 	public Answers adjusted(Map<String, String> change) {
 		Map<String, String> all = new HashMap<>(this.adjustments);
 		all.putAll(change);
-		return of(this.questionnaire, this.raw, this.facts, all);
+		return of(this.questionnaire, this.raw, this.recorded, this.facts, all);
 	}
 
 	/**
@@ -289,15 +262,14 @@ public final class Answers {
 	 * such as the real number of hosts.
 	 */
 	public Answers knowing(Map<String, String> facts) {
-		return (this.derive == Derive.ALL) ? of(this.questionnaire, this.raw, Map.copyOf(facts), this.adjustments)
-				: this;
+		return of(this.questionnaire, this.raw, this.recorded, Map.copyOf(facts), this.adjustments);
 	}
 
 	/**
 	 * Derives the omitted answers again, without one of the named cases in wizard.yaml.
 	 */
 	public Answers withoutCase(String id) {
-		return of(this.questionnaire.withoutCase(id), this.raw, this.facts, this.adjustments);
+		return of(this.questionnaire.withoutCase(id), this.raw, this.recorded, this.facts, this.adjustments);
 	}
 
 	/** The options that suggestions follow. */

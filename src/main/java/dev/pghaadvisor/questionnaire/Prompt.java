@@ -20,7 +20,7 @@ import com.fasterxml.jackson.annotation.Nulls;
  * @param label a short name for the line that shows the answer (can be empty)
  * @param when the answers that make the question relevant
  * @param open the answers that unfold the question, if it has a label
- * @param derive how the form fills in the answer from another answer
+ * @param derive how an omitted answer follows from the others
  */
 public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls = Nulls.AS_EMPTY) String label,
 		@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, List<String>> when,
@@ -45,16 +45,10 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 	 * @param from the source question
 	 * @param note a note that explains where the answer comes from
 	 * @param options maps each option of the source question to the derived option
-	 * @param onRequest whether the answer is only derived if the user selects the
-	 * suggestion
 	 * @param cases exceptions that depend on further answers
 	 */
-	public record Derivation(String from, String note, Map<String, String> options, Optional<Boolean> onRequest,
+	public record Derivation(String from, String note, Map<String, String> options,
 			@JsonSetter(nulls = Nulls.AS_EMPTY) List<Case> cases) {
-
-		boolean isAutomatic() {
-			return !this.onRequest.orElse(false);
-		}
 
 	}
 
@@ -82,7 +76,7 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 
 	Prompt withoutCase(String id) {
 		Optional<Derivation> others = this.derive.map((way) -> new Derivation(way.from(), way.note(), way.options(),
-				way.onRequest(), way.cases().stream().filter((one) -> !one.id().equals(id)).toList()));
+				way.cases().stream().filter((one) -> !one.id().equals(id)).toList()));
 		return new Prompt(this.question, this.place, this.label, this.when, this.open, others);
 	}
 
@@ -96,7 +90,7 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 	 */
 	public boolean matters(Answers answers) {
 		boolean overridden = answers.isAsked(this.question)
-				&& (answers.derives(this.question) || answers.settled().containsKey(this.question));
+				&& (answers.derives(this.question) || answers.unusual().containsKey(this.question));
 		return overridden || this.when.entrySet()
 			.stream()
 			.allMatch((condition) -> condition.getValue().contains(answers.option(condition.getKey())));

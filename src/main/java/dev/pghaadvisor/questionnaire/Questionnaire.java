@@ -1,6 +1,7 @@
 package dev.pghaadvisor.questionnaire;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,6 +60,20 @@ public final class Questionnaire {
 	/** Returns whether a question with the given id exists. */
 	public boolean asks(String id) {
 		return this.promptsById.containsKey(id);
+	}
+
+	/** Returns whether an omitted answer to this question follows from other answers. */
+	public boolean suggests(String id) {
+		return prompt(id).derive().isPresent();
+	}
+
+	/** States the default of each omitted answer that would otherwise be suggested. */
+	public Map<String, String> withoutOpenAnswers(Map<String, String> answers) {
+		Map<String, String> all = new LinkedHashMap<>(answers);
+		this.questions.stream()
+			.filter((question) -> suggests(question.id()))
+			.forEach((question) -> all.putIfAbsent(question.id(), question.defaultOption()));
+		return all;
 	}
 
 	/** A custom questionnaire can lack the answers that the code suggests. */

@@ -12,7 +12,6 @@ import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.forecast.requirement.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Counterfactual;
 import dev.pghaadvisor.rules.Design;
@@ -37,7 +36,7 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 				(design != null) ? advice.settings().value(ClientAccess.CHOICE).id() : null, advice.rulesVersion(),
 				recommendation.requirements()
 					.stream()
-					.map((one) -> RequirementDocument.of(one, recommendation, advised.version()))
+					.map((one) -> RequirementDocument.of(one, recommendation))
 					.toList(),
 				advice.findings().stream().map(FindingDocument::of).toList(),
 				recommendation.explanation().counterfactuals().stream().map(CounterfactualDocument::of).toList(),
@@ -69,7 +68,7 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 	/**
 	 * The verdict on one answer.
 	 *
-	 * @param status met, missed or not-covered. In version 2, it can also be consequence
+	 * @param status met, missed, not-covered or consequence
 	 * @param consequence whether this is a default that the other answers rule out
 	 * @param change the smallest change that meets it, or empty
 	 * @param fix the answers that this change needs
@@ -77,11 +76,9 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 	public record RequirementDocument(String question, String status, boolean consequence, String reason, String change,
 			Map<String, String> fix) {
 
-		static RequirementDocument of(Requirement requirement, Recommendation recommendation, RequestVersion version) {
-			Requirement.Status status = (version == RequestVersion.TWO) ? requirement.status()
-					: recommendation.evaluation().statusIfStated(requirement);
+		static RequirementDocument of(Requirement requirement, Recommendation recommendation) {
 			Optional<Remedy> remedy = recommendation.explanation().remedy(requirement);
-			return new RequirementDocument(requirement.question(), status.id(), !requirement.scored(),
+			return new RequirementDocument(requirement.question(), requirement.status().id(), !requirement.scored(),
 					requirement.reason().english(), remedy.map(Remedy::inYaml).orElse(""),
 					remedy.map(Remedy::answers).orElse(Map.of()));
 		}

@@ -10,7 +10,6 @@ import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Named;
-import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.text.Messages;
 import dev.pghaadvisor.yaml.FileText;
 import dev.pghaadvisor.yaml.YamlReader;
@@ -33,8 +32,6 @@ public final class AnswersYaml {
 	private final JsonNode root;
 
 	private BundleKind files = BundleKind.FULL;
-
-	private RequestVersion version = RequestVersion.UNSTATED;
 
 	private AnswersYaml(String name, byte[] bytes, String pointer) {
 		this.root = this.yaml.read(name, FileText.of(bytes)).at(pointer);
@@ -60,7 +57,7 @@ public final class AnswersYaml {
 
 	public ClusterRequest request() {
 		return new ClusterRequest(this.answers, this.inventory,
-				this.root.path("rulesVersion").asStringOpt().orElse(null), this.files, this.version);
+				this.root.path("rulesVersion").asStringOpt().orElse(null), this.files);
 	}
 
 	/**
@@ -90,9 +87,7 @@ public final class AnswersYaml {
 				case "files" -> Named.find(BundleKind.class, text(part).strip().toLowerCase(Locale.ROOT))
 					.ifPresentOrElse((kind) -> this.files = kind,
 							() -> this.yaml.problem(part, Messages.text("change.unknown-files")));
-				case RequestVersion.KEY -> RequestVersion.parse(text(part))
-					.ifPresentOrElse((known) -> this.version = known,
-							() -> this.yaml.problem(part, Messages.text("version.unknown")));
+				case RequestVersion.KEY -> checkVersion(part);
 				case "rulesVersion" -> text(part);
 				default -> this.yaml.problem(part,
 						"Unknown key '" + Printable.of(name) + "': use answers, inventory and rulesVersion");
@@ -100,6 +95,12 @@ public final class AnswersYaml {
 		});
 		if (!parts.containsKey("answers")) {
 			this.yaml.problem(this.root, "'answers:' is missing");
+		}
+	}
+
+	private void checkVersion(JsonNode version) {
+		if (!RequestVersion.isValid(text(version))) {
+			this.yaml.problem(version, Messages.text("version.unknown"));
 		}
 	}
 

@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
+import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.shape.BundleKind;
-import dev.pghaadvisor.questionnaire.Derive;
-import dev.pghaadvisor.questionnaire.Questionnaire;
-import dev.pghaadvisor.questionnaire.RequestVersion;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.rules.RuleBook;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param files the kind of zip that the answers.yaml came in
  */
 public record ClusterRequest(Map<String, String> answers, Map<String, Object> inventory, @Nullable String rulesVersion,
-		BundleKind files, RequestVersion version) {
+		BundleKind files) {
 
 	/**
 	 * The largest request, which is far larger than any valid one but still safe to
@@ -39,54 +40,41 @@ public record ClusterRequest(Map<String, String> answers, Map<String, Object> in
 	}
 
 	public ClusterRequest(Map<String, String> answers, Map<String, Object> inventory, @Nullable String rulesVersion) {
-		this(answers, inventory, rulesVersion, BundleKind.FULL, RequestVersion.UNSTATED);
+		this(answers, inventory, rulesVersion, BundleKind.FULL);
+	}
+
+	/** The answers and the inventory, with what a generated file's release implied. */
+	public EarlierAnswers migrated(RuleBook book) {
+		Map<String, String> meant = new LinkedHashMap<>(this.answers);
+		book.questionnaire()
+			.questions()
+			.forEach((question) -> meant.computeIfPresent(question.id(), (id, answer) -> question.meant(answer)));
+		EarlierAnswers migrated = (this.rulesVersion != null)
+				? EarlierAnswers.ofFile(book, meant, this.inventory, this.rulesVersion)
+				: new EarlierAnswers(meant, this.inventory, List.of());
+		boolean neverInstalled = Built.isIn(migrated.inventory()) && Built.asksForAdvice(migrated.inventory());
+		return neverInstalled
+				? new EarlierAnswers(migrated.stated(), Built.forgotten(migrated.inventory()), migrated.unasked())
+				: migrated;
 	}
 
 	/**
-	 * Adds what an earlier release's answers.yaml left out, so that its cluster stays the
-	 * same.
+	 * Decides whether this is a new or a recorded cluster. A generated file leaves no
+	 * answer to the advisor, and any other request leaves those that it omits.
+	 * @throws InvalidAnswersException if an answer is unknown
+	 * @throws InvalidInventoryException if the layout is invalid
 	 */
-	public Upgraded upgrade(RuleBook book) {
-		EarlierAnswers earlier = EarlierAnswers.ofFile(book, this.answers, this.inventory, this.rulesVersion);
-		Map<String, Object> complete = new LinkedHashMap<>(this.inventory);
-		complete.putAll(earlier.built());
-		if (Built.isIn(complete) && Built.asksForDesign(complete)) {
-			// The user says that this bundle was never installed.
-			complete = Built.forgotten(complete);
+	public Intent read(RuleBook book) {
+		EarlierAnswers migrated = migrated(book);
+		if (isGenerated(migrated)) {
+			return migrated.read(book);
 		}
-		Map<String, String> answers = new LinkedHashMap<>(earlier.answers());
-		// A generated answers.yaml pins its cluster, whatever version is added to it.
-		boolean pinned = this.rulesVersion != null && Built.isIn(complete);
-		if (this.version == RequestVersion.TWO && !pinned) {
-			stateVersion(book.questionnaire(), answers, complete);
-		}
-		return new Upgraded(new ClusterRequest(answers, complete, null), earlier.unasked());
+		return Intent.of(Answers.of(book.questionnaire(), migrated.stated()), migrated.inventory());
 	}
 
-	/**
-	 * The advisor reads the version among the answers, as in a link, unless own rules
-	 * have a question of that name.
-	 */
-	private static void stateVersion(Questionnaire questionnaire, Map<String, String> answers,
-			Map<String, Object> inventory) {
-		if (!questionnaire.asks(RequestVersion.KEY)) {
-			answers.put(RequestVersion.KEY, RequestVersion.LATEST);
-			return;
-		}
-		Derive.wizardDefaults(questionnaire).forEach(answers::putIfAbsent);
-		inventory.putIfAbsent(Built.DESIGN, Built.RECOMMENDED);
-	}
-
-	public ClusterRequest in(RequestVersion other) {
-		return new ClusterRequest(this.answers, this.inventory, this.rulesVersion, this.files, other);
-	}
-
-	/**
-	 * A request in today's format.
-	 *
-	 * @param unasked the answers that were added for newer questions
-	 */
-	public record Upgraded(ClusterRequest request, List<EarlierAnswers.Unasked> unasked) {
+	/** Returns whether this is a generated file that still records its cluster. */
+	public boolean isGenerated(EarlierAnswers migrated) {
+		return this.rulesVersion != null && Built.isIn(migrated.inventory());
 	}
 
 }

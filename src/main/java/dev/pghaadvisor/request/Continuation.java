@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -23,13 +22,10 @@ import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.network.InterfaceName;
-import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.InputError;
-import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Messages;
 
@@ -48,32 +44,27 @@ public final class Continuation {
 		Map<String, Object> inventory = new LinkedHashMap<>(request.inventory());
 		Map<String, Object> recorded = running.record();
 		keepChoices(request, running, inventory);
-		keepInterface(request, running.inventory().networkInterface(), inventory);
+		keepInterface(running.inventory().networkInterface(), inventory);
 		String design = Objects.toString(inventory.get(Built.DESIGN), "").strip().toLowerCase(Locale.ROOT);
 		if (design.equals(Built.RECOMMENDED) && Built.isIn(inventory)) {
 			return request;
 		}
 		// A file from before the move to the full design still has the old size.
 		if (design.equals(Design.SIMPLE.id()) && running.shape().design() == Design.FULL
-				&& Objects.equals(inventory.get("size"), recorded.get("size"))) {
+				&& Objects.equals(inventory.get(Built.SIZE), recorded.get(Built.SIZE))) {
 			throw new InvalidInventoryException(List
 				.of(new InputError(Built.DESIGN, Messages.text("change.stays-full"), List.of(Design.FULL.id()))));
 		}
 		if (design.equals(Design.SIMPLE.id()) && running.shape().design() == Design.SIMPLE
 				&& inventory.containsKey(InventoryFields.FORMER_DESIGN.id())
-				&& String.valueOf(inventory.get("size")).startsWith(Design.FULL.id())) {
+				&& String.valueOf(inventory.get(Built.SIZE)).startsWith(Design.FULL.id())) {
 			removeHaproxy(inventory);
 		}
 		RunningRoles.addTo(inventory, running);
 		inventory.putAll(Built.of(running.shape()).toMap());
-		if (Built.isIn(request.inventory()) && !request.inventory().containsKey("entry")
-				&& running.shape().entry() == ClientAccess.KEEPALIVED) {
-			// Stating the usual entry point can change the answer about the network.
-			inventory.remove("entry");
-		}
 		if (design.equals(Design.FULL.id()) && running.shape().design() == Design.SIMPLE) {
 			if (running.shape().single() || !Built.isIn(request.inventory())
-					&& inEitherVersion(request, advisor).anyMatch((plan) -> plan.record().equals(recorded))) {
+					&& alone(request, advisor).filter((plan) -> plan.record().equals(recorded)).isPresent()) {
 				// The same wish didn't get HAProxy when the cluster was built.
 				inventory.put(Built.DESIGN, Design.SIMPLE.id());
 			}
@@ -81,20 +72,20 @@ public final class Continuation {
 				addHaproxy(inventory, running);
 			}
 		}
-		return new ClusterRequest(answers(request, advisor, running.advice().answers()), inventory, null);
+		return new ClusterRequest(answers(request, advisor, running.advice().answers()), inventory,
+				running.advice().rulesVersion());
 	}
 
 	/** Omitted answers would be derived differently for a running cluster. */
 	private static Map<String, String> answers(ClusterRequest request, Advisor advisor, Answers recorded) {
 		Map<String, String> answers = new LinkedHashMap<>(recorded.options());
-		answers.putAll(recorded.settled());
-		Map<String, String> stated = new LinkedHashMap<>(
-				request.in(RequestVersion.UNSTATED).upgrade(advisor.ruleBook()).request().answers());
+		answers.putAll(recorded.unusual());
+		Map<String, String> stated = new LinkedHashMap<>(request.migrated(advisor.ruleBook()).stated());
 		if (request.rulesVersion() == null && stated.entrySet()
 			.stream()
 			.anyMatch((one) -> !one.getValue().equals(answers.getOrDefault(one.getKey(), one.getValue())))) {
 			// The rest of the request can overrule an answer, now as it did then.
-			inEitherVersion(request, advisor).forEach((plan) -> plan.advice()
+			alone(request, advisor).ifPresent((plan) -> plan.advice()
 				.answers()
 				.all()
 				.stream()
@@ -106,13 +97,6 @@ public final class Continuation {
 		return answers;
 	}
 
-	/** The user might have added the version after the cluster was built. */
-	private static Stream<ClusterPlan> inEitherVersion(ClusterRequest request, Advisor advisor) {
-		return Stream.of(request, request.in(RequestVersion.UNSTATED))
-			.distinct()
-			.flatMap((one) -> alone(one, advisor).stream());
-	}
-
 	/** The plan that the request would get if no cluster were running. */
 	private static Optional<ClusterPlan> alone(ClusterRequest request, Advisor advisor) {
 		Map<String, Object> inventory = new LinkedHashMap<>(request.inventory());
@@ -120,8 +104,8 @@ public final class Continuation {
 			inventory.keySet().removeAll(Built.FIELDS);
 		}
 		try {
-			return Optional.ofNullable(
-					advisor.evaluate(request.upgrade(advisor.ruleBook()).request().answers(), inventory).plan());
+			return Optional
+				.ofNullable(advisor.evaluate(request.migrated(advisor.ruleBook()).stated(), inventory).plan());
 		}
 		catch (InvalidInventoryException ex) {
 			return Optional.empty();
@@ -132,14 +116,14 @@ public final class Continuation {
 	private static void keepChoices(ClusterRequest request, ClusterPlan running, Map<String, Object> inventory) {
 		Map<String, Object> recorded = running.record();
 		List<InventoryField<?>> chosen = new ArrayList<>();
-		if (!Objects.equals(inventory.get("size"), recorded.get("size"))) {
+		if (!Objects.equals(inventory.get(Built.SIZE), recorded.get(Built.SIZE))) {
 			chosen.addAll(List.of(InventoryFields.FORMER_DESIGN, InventoryFields.REPORTING_HOST));
 		}
-		if (request.answers().containsKey(Derive.KEY) || request.version() == RequestVersion.TWO) {
+		if (request.rulesVersion() == null) {
 			inventory.putAll(Hardware.of(running.inventory()).into(inventory));
 			chosen.add(InventoryFields.PROBE_INTERVAL_SECONDS);
 		}
-		if (request.version() == RequestVersion.TWO && BalancerSubnets.includeTheHosts(running.inventory())) {
+		if (request.rulesVersion() == null && BalancerSubnets.includeTheHosts(running.inventory())) {
 			chosen.add(InventoryFields.BALANCER_CIDRS);
 		}
 		int used = running.hosts().size();
@@ -156,11 +140,10 @@ public final class Continuation {
 	}
 
 	/** The running cluster's interface is the one that its hosts would find. */
-	private static void keepInterface(ClusterRequest request, InterfaceName running, Map<String, Object> inventory) {
+	private static void keepInterface(InterfaceName running, Map<String, Object> inventory) {
 		String field = InventoryFields.INTERFACE.id();
 		String typed = Objects.toString(inventory.get(field), "").strip();
-		boolean leftOpen = typed.isEmpty() && (running.isAuto() || request.version() == RequestVersion.TWO);
-		if (leftOpen || typed.equalsIgnoreCase(InterfaceName.AUTO.value())) {
+		if (typed.isEmpty() || typed.equalsIgnoreCase(InterfaceName.AUTO.value())) {
 			inventory.put(field, running.value());
 		}
 	}

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
@@ -40,7 +41,10 @@ final class RunningRoles {
 			return;
 		}
 		List<Optional<Host>> listed = entries.stream().map((entry) -> find(entry, site)).toList();
-		if (!listed.equals(site.hosts().stream().map(Optional::of).toList())) {
+		// A standby's own backup host follows its members.
+		if (!Stream.of(site.hosts(), site.allHosts())
+			.map((hosts) -> hosts.stream().map(Optional::of).toList())
+			.anyMatch(listed::equals)) {
 			inventory.put(field,
 					entries.stream()
 						.map((entry) -> find(entry, site).map((host) -> withRoles(entry, host)).orElse(entry))
@@ -52,7 +56,7 @@ final class RunningRoles {
 	private static Optional<Host> find(Object entry, ClusterPlan site) {
 		String text = String.valueOf((entry instanceof Map<?, ?> fields) ? fields.get("address") : entry);
 		List<String> words = List.of(text.split("[\\s,/]+"));
-		return site.hosts().stream().filter((host) -> words.contains(host.address().value())).findFirst();
+		return site.allHosts().stream().filter((host) -> words.contains(host.address().value())).findFirst();
 	}
 
 	private static Object withRoles(Object entry, Host host) {

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.questionnaire.Derive;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.MissingNode;
@@ -72,6 +71,7 @@ final class Completion {
 			}
 		});
 		dropTakenQuestions();
+		keepOwnDefaults();
 		add(RuleFiles.SOURCES, "id", List.of(file(this.own, RuleFiles.SOURCES)));
 		add(RuleFiles.SETTINGS, "setting", this.own.values());
 		this.own.values().forEach((file) -> {
@@ -101,6 +101,7 @@ final class Completion {
 					(file) -> Stream.concat(file.getValue().valueStream(), file.getValue().path("rules").valueStream()))
 			.map((rule) -> rule.path("id").asString(""))
 			.collect(Collectors.toSet());
+		EarlierKeys.dropFrom(this.own, this.options.keySet());
 		this.addedFiles.forEach((name) -> dropUnknownOptions(file(this.own, name)));
 		for (String name : this.addedFiles) {
 			if (file(this.own, name).path("rules") instanceof ArrayNode rules) {
@@ -132,6 +133,32 @@ final class Completion {
 				rules.removeIf((rule) -> dropped.stream().anyMatch(rule.path("when")::has));
 			}
 		}
+	}
+
+	/**
+	 * The shipped wizard.yaml must not overrule a default that the folder has changed.
+	 */
+	private void keepOwnDefaults() {
+		if (!this.addedFiles.contains(RuleFiles.WIZARD)) {
+			return;
+		}
+		Map<JsonNode, JsonNode> defaults = defaults(this.own);
+		defaults.entrySet().removeAll(defaults(this.shipped).entrySet());
+		for (JsonNode prompt : file(this.own, RuleFiles.WIZARD)) {
+			if (defaults.containsKey(prompt.path("question"))) {
+				((ObjectNode) prompt).remove("derive");
+			}
+		}
+	}
+
+	/** Each question's default, by its id. */
+	private static Map<JsonNode, JsonNode> defaults(Map<String, JsonNode> files) {
+		Map<JsonNode, JsonNode> defaults = new HashMap<>();
+		files.values()
+			.stream()
+			.flatMap(EarlierKeys::questions)
+			.forEach((question) -> defaults.put(question.path("id"), question.path("default")));
+		return defaults;
 	}
 
 	private static JsonNode file(Map<String, JsonNode> files, String name) {
@@ -184,8 +211,7 @@ final class Completion {
 		if (answers instanceof ObjectNode map) {
 			map.remove(map.propertyNames()
 				.stream()
-				.filter((id) -> !id.equals(Derive.KEY)
-						&& !this.options.getOrDefault(id, Set.of()).contains(map.path(id).asString("")))
+				.filter((id) -> !this.options.getOrDefault(id, Set.of()).contains(map.path(id).asString("")))
 				.toList());
 		}
 	}

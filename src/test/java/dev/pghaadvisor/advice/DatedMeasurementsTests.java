@@ -76,7 +76,7 @@ class DatedMeasurementsTests {
 	}
 
 	private static Recommendation recommendation(Evidence evidence) {
-		return Recommendations.advisor(evidence).consult(evidence.options(), Map.of());
+		return Recommendations.ofRecording(Recommendations.advisor(evidence), evidence);
 	}
 
 	private static Evidence like(Evidence old, Map<String, String> options, String sha256) {

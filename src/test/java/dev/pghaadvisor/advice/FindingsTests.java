@@ -62,7 +62,7 @@ class FindingsTests {
 	@ParameterizedTest
 	@CsvSource({ "rto=30s&availability=99.999&rpo=zero, 0, ''", "hosts=one&rpo=zero&availability=99.99, 0, ''",
 			"criticality=internal, 4, ''", "criticality=internal, 3, full-3", "network=routed&sites=two, 0, ''",
-			"criticality=business, 3, ''", "criticality=lab, 4, simple-3" })
+			"criticality=business, 3, simple-3", "criticality=lab, 4, simple-3" })
 	void theAdvisorsOwnFindingsAreTranslatedByTheirKeys(String answers, int hosts, String size) {
 		Map<String, Object> inventory = new HashMap<>(
 				(hosts > 0) ? Recommendations.hosts(Collections.nCopies(hosts, "").toArray(String[]::new)) : Map.of());

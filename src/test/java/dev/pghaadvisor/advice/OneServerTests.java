@@ -24,14 +24,14 @@ class OneServerTests {
 
 	private static final Advisor ADVISOR = new Advisor(RuleBook.bundled(), Measurements.bundled());
 
-	private static final Map<String, String> ONE = Map.of("hosts", "one");
+	private static final Map<String, String> ONE = Recommendations.bare("hosts=one");
 
 	@ParameterizedTest
 	@ValueSource(strings = { "one", "two" })
 	void noRequirementAddsHostsOrMakesCommitsWait(String hosts) {
-		Recommendation result = ADVISOR.consult(
-				Map.of("hosts", hosts, "criticality", "mission-critical", "rpo", "zero", "without-standby", "stop",
-						"routing", "advanced", "read-scaling", "now", "network", "aws", "sites", "three", "rto", "60s"),
+		Recommendation result = ADVISOR.consult(Recommendations
+			.bare(Map.of("hosts", hosts, "criticality", "mission-critical", "rpo", "zero", "without-standby", "stop",
+					"routing", "advanced", "read-scaling", "now", "network", "aws", "sites", "three", "rto", "60s")),
 				Map.of());
 		assertThat(result.plan().shape().id()).isEqualTo("debian-13-simple-1");
 		assertThat(result.plan().synchronous().on()).isFalse();
@@ -69,7 +69,7 @@ class OneServerTests {
 
 	@Test
 	void aRunningClusterKeepsItsReplicationAndGetsNoStandbyServer() {
-		Recommendation result = ADVISOR.consult(Map.of("hosts", "two", "rpo", "zero"), Map.of("size", "simple-3"));
+		Recommendation result = ADVISOR.consult(Recommendations.bare("hosts=two&rpo=zero"), Map.of("size", "simple-3"));
 		assertThat(result.plan().shape().id()).isEqualTo("debian-13-simple-3");
 		assertThat(result.plan().synchronous().on()).isTrue();
 		assertThat(result.plan().hasStandbyServer()).isFalse();
@@ -79,7 +79,7 @@ class OneServerTests {
 	@Test
 	void theEnteredHostsDecideBetweenOneServerAndACluster() {
 		assertThat(ADVISOR.consult(ONE, Map.of("hosts", hosts(3))).plan().shape().id()).isEqualTo("debian-13-simple-3");
-		assertThat(ADVISOR.consult(Map.of(), Map.of("hosts", hosts(1))).plan().shape().id())
+		assertThat(ADVISOR.consult(Recommendations.BARE, Map.of("hosts", hosts(1))).plan().shape().id())
 			.isEqualTo("debian-13-simple-1");
 	}
 

@@ -36,7 +36,7 @@ class OwnLayoutTests {
 
 	private static final Advisor ADVISOR = new Advisor(RuleBook.bundled(), Measurements.bundled());
 
-	private static final Map<String, String> INTERNAL = Map.of("criticality", "internal");
+	private static final Map<String, String> INTERNAL = Map.of("criticality", "internal", "backups", "none");
 
 	private static final Map<Character, String> ROLES = Map.of('d', "postgresql", 'e', "etcd", 'h', "haproxy", 'b',
 			"pgbackrest", 'k', "keepalived", 'x', "postgress");
@@ -92,8 +92,9 @@ class OwnLayoutTests {
 			String layout = random.ints(2 + random.nextInt(20), 0, kinds.size())
 				.mapToObj(kinds::get)
 				.collect(Collectors.joining(" "));
-			Map<String, String> answers = Map.of("sites", random.nextBoolean() ? "one" : "three", "reporting",
-					random.nextBoolean() ? "none" : "replica", "pooler", random.nextBoolean() ? "none" : "session");
+			Map<String, String> answers = Map.of("backups", "none", "sites", random.nextBoolean() ? "one" : "three",
+					"reporting", random.nextBoolean() ? "none" : "replica", "pooler",
+					random.nextBoolean() ? "none" : "session");
 			List<Set<Role>> roles = StatedRoles.of(inventory(layout)).hosts();
 			if (layout.contains("d") && layout.contains("e") && new Nodes(roles).unsafe().isEmpty()) {
 				Recommendation first = ADVISOR.consult(answers, inventory(layout));
@@ -122,7 +123,7 @@ class OwnLayoutTests {
 
 	@Test
 	void reportsStayOnTheirHostWhenAReplicaIsAdded() {
-		Map<String, String> answers = Map.of("reporting", "replica");
+		Map<String, String> answers = Map.of("reporting", "replica", "backups", "none");
 		ClusterPlan grown = ADVISOR.consult(answers, inventory("deh deh deh d", "size", "full-3")).plan();
 
 		assertThat(grown.reportingHost().name().value()).isEqualTo("h3");
@@ -154,8 +155,8 @@ class OwnLayoutTests {
 
 	@Test
 	void warnsIfTheRolesFallShortOfTheAnswers() {
-		assertThat(
-				rules(ADVISOR.consult(Map.of("routing", "advanced", "host-failures", "two"), inventory("de de de d"))))
+		assertThat(rules(ADVISOR.consult(Map.of("routing", "advanced", "host-failures", "two", "backups", "none"),
+				inventory("de de de d"))))
 			.contains("roles-lack-haproxy", "roles-survive-one-failure");
 	}
 
@@ -188,8 +189,9 @@ class OwnLayoutTests {
 
 	@Test
 	void enterpriseLinuxGetsConfigFilesWithItsOwnPaths() {
-		Recommendation recommendation = ADVISOR
-			.consult(Map.of("platform", "rhel-9", "backups", "host", "pooler", "session"), inventory("deh deh deh"));
+		Recommendation recommendation = ADVISOR.consult(
+				Map.of("platform", "rhel-9", "backups", "host", "pooler", "session"),
+				inventory("deh deh deh", "interface", "eth0"));
 		Bundle bundle = Components.bundle(recommendation.plan(), Map.of());
 
 		assertThat(rules(recommendation)).contains("config-files-only", "el-files-have-no-backups");

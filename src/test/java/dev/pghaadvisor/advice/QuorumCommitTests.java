@@ -20,14 +20,12 @@ class QuorumCommitTests {
 	private static final Advisor ADVISOR = new Advisor(RuleBook.bundled(), Measurements.of(Map.of()));
 
 	@ParameterizedTest
-	@CsvSource({ "derive=all, true, 1024", "derive=all&write-load=low, true, 1024",
-			"derive=all&rto=minutes, true, 1024",
-			"derive=all&replication=strict&rpo=minutes&workload=large, true, 1024",
-			"derive=all&rpo=zero&rto=hour, true, 1024",
+	@CsvSource({ "criticality=business, true, 1024", "write-load=low, true, 1024", "rto=minutes, true, 1024",
+			"replication=strict&rpo=minutes&workload=large, true, 1024", "rpo=zero&rto=hour, true, 1024",
 			"replication=strict&rpo=zero&without-standby=continue, true, 1024", "replication=quorum, false, 1",
 			"replication=quorum&write-load=heavy&rpo=minutes, false, 1",
 			"replication=quorum&without-standby=stop, false, 1",
-			"derive=all&without-standby=continue&rpo=minutes&replication=quorum, false, 1" })
+			"without-standby=continue&rpo=minutes&replication=quorum, false, 1" })
 	void neitherLagNorACrashHoldsUpAFailover(String query, boolean strict, long gibibytes) {
 		ClusterPlan plan = plan(query, Map.of());
 		assertThat(plan.synchronous().quorum()).isTrue();
@@ -42,7 +40,7 @@ class QuorumCommitTests {
 
 	@Test
 	void aRunningClusterKeepsItsModeAndLearnsItsNewBound() {
-		ClusterPlan plan = plan("derive=all", Map.of("size", "full-3"));
+		ClusterPlan plan = Recommendations.generated(Map.of("replication", "quorum"), Map.of("size", "full-3")).plan();
 		assertThat(plan.synchronous().quorum()).isTrue();
 		assertThat(plan.synchronous().strict()).isFalse();
 		// 1024 MB and 30 s of WAL, at 10 MB/s.

@@ -204,7 +204,7 @@ class RankingTests {
 	void aChangeThatPromisesTheSimpleDesignGivesIt() {
 		Stream
 			.concat(Stream.of("rto=45s", "network=aws&rto=45s", "read-scaling=planned", "replication=sync")
-				.map((query) -> ADVISOR.consult(Recommendations.answers("version=2&" + query), Map.of())), seeded())
+				.map((query) -> ADVISOR.consult(Recommendations.answers(query), Map.of())), seeded())
 			.filter((advised) -> advised.advice().design() == Design.FULL)
 			.forEach((advised) -> advised.explanation().counterfactuals().stream().limit(8).forEach((promise) -> {
 				Map<String, String> changed = advised.advice().answers().with(promise.change()).given();
@@ -254,17 +254,17 @@ class RankingTests {
 	}
 
 	private static Evaluation plan(String query, Map<String, ?> inventory) {
-		return ADVISOR.evaluate(Recommendations.answers("version=2&" + query), inventory);
+		return ADVISOR.evaluate(Recommendations.answers(query), inventory);
 	}
 
 	@Test
-	void theFasterDesignWinsAMissedLimitUnlessTheHostsMightAlreadyRun() {
-		Map<String, String> answers = Recommendations.answers("derive=all&network=aws&rto=30s");
+	void theFasterDesignWinsAMissedLimitWithOrWithoutHosts() {
+		Map<String, String> answers = Recommendations.answers("network=aws&rto=30s");
 		Map<String, Object> hosts = Recommendations.hosts("", "", "");
 		hosts.keySet().retainAll(List.of("hosts"));
 		answers.put("backups", "own");
 		assertThat(Recommendations.ADVISOR.evaluate(answers, Map.of()).plan().shape().size()).isEqualTo("full-3");
-		assertThat(Recommendations.ADVISOR.evaluate(answers, hosts).plan().shape().size()).isEqualTo("simple-3");
+		assertThat(Recommendations.ADVISOR.evaluate(answers, hosts).plan().shape().size()).isEqualTo("full-3");
 	}
 
 }

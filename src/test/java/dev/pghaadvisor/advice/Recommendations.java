@@ -10,10 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.request.Advised;
+import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.RuleBook;
 
@@ -22,11 +26,21 @@ public final class Recommendations {
 
 	public static final Advisor ADVISOR = new Advisor(RuleBook.bundled(), Measurements.of(Map.of()));
 
-	public static final Map<String, String> MONITORING = Map.of("criticality", "internal", "failover-errors",
-			"tolerated");
+	/**
+	 * A medium database without backups, monitoring, a watchdog or a pooler, whose
+	 * commits only wait if no loss is allowed.
+	 */
+	public static final Map<String, String> BARE = Map.ofEntries(Map.entry("workload", "medium"),
+			Map.entry("backups", "none"), Map.entry("monitoring", "none"), Map.entry("watchdog", "none"),
+			Map.entry("pooler", "none"), Map.entry("replication", "by-need"), Map.entry("without-standby", "continue"),
+			Map.entry("read-age", "minute"), Map.entry("read-fallback", "nowhere"),
+			Map.entry("second-site", "by-need"));
 
-	public static final Map<String, String> SHOP = Map.of("criticality", "revenue", "availability", "99.99", "rpo",
-			"zero", "read-scaling", "now", "layers", "separate");
+	public static final Map<String, String> MONITORING = bare(
+			Map.of("criticality", "internal", "failover-errors", "tolerated"));
+
+	public static final Map<String, String> SHOP = bare(Map.of("criticality", "revenue", "availability", "99.99", "rpo",
+			"zero", "read-scaling", "now", "layers", "separate"));
 
 	/** The file name of a made-up lab recording. */
 	public static final String RECORDED = "debian-13-simple-3.json";
@@ -44,6 +58,31 @@ public final class Recommendations {
 
 	public static Recommendation blocked() {
 		return ADVISOR.consult(Map.of("hosts", "two", "host-failures", "two"), Map.of());
+	}
+
+	/** Adds answers to a {@link #BARE} cluster. */
+	public static Map<String, String> bare(Map<String, String> answers) {
+		Map<String, String> all = new HashMap<>(BARE);
+		all.putAll(answers);
+		return all;
+	}
+
+	public static Map<String, String> bare(String query) {
+		return bare(answers(query));
+	}
+
+	/**
+	 * Reads a request as a generated answers.yaml, whose omitted answers are the
+	 * defaults.
+	 */
+	public static Recommendation generated(Map<String, String> answers, Map<String, ?> inventory) {
+		return Advised.of(ADVISOR, new ClusterRequest(answers, new HashMap<>(inventory), "earlier")).recommendation();
+	}
+
+	/** The advice that a recording's answers get, whatever the wizard suggests. */
+	public static Recommendation ofRecording(Advisor advisor, Evidence evidence) {
+		return advisor.consult(
+				Intent.of(Answers.recorded(advisor.questionnaire(), evidence.options()), Map.of("interface", "eth0")));
 	}
 
 	/** The plan for a recording's answers and roles. */

@@ -138,25 +138,15 @@ class RequirementsTests {
 			.map((year) -> year.machineSeconds() + year.peopleSeconds())).isSorted();
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "'', simple-3", "derive=hardware, simple-3", "criticality=internal&workload=large, simple-3",
-			"read-scaling=planned, full-3", "derive=all, full-3" })
-	void hostsKeepTheDesignOfEarlierReleases(String query, String size) {
-		Recommendation advice = ADVISOR.consult(answers(query), hosts("", "", ""));
-		assertThat(advice.plan().shape().size()).isEqualTo(size);
-		assertThat(advice.keepsEarlierDesign()).isEqualTo(size.equals("simple-3"));
-		assertThat(advice.plan().synchronous().on()).isEqualTo(query.equals("derive=all"));
-	}
-
 	@Test
 	void aRunningClusterIsToldHowToOptIn() {
-		Recommendation advice = ADVISOR.consult(Map.of(), Map.of("size", "simple-3"));
+		Recommendation advice = Recommendations.generated(Map.of(), Map.of("size", "simple-3"));
 		assertThat(advice.plan().synchronous().on()).isFalse();
 		assertThat(advice.warnings().toString()).contains("replication: strict", "the role haproxy");
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "'', recommended, full-3", "derive=all, simple, simple-3", "criticality=lab, Full, full-3",
+	@CsvSource({ "'', recommended, full-3", "'', simple, simple-3", "criticality=lab, Full, full-3",
 			"routing=advanced, simple, full-3" })
 	void aNewClusterCanChooseItsDesignWhereTheAnswersAllowIt(String query, String design, String size) {
 		Map<String, Object> inventory = hosts("", "", "");
@@ -172,7 +162,7 @@ class RequirementsTests {
 	}
 
 	private static Recommendation wizard(String query, Map<String, ?> inventory) {
-		return ADVISOR.consult(answers(query + "&derive=all"), inventory);
+		return ADVISOR.consult(answers(query), inventory);
 	}
 
 	private static Requirement verdict(Recommendation advice, String question) {
@@ -209,10 +199,11 @@ class RequirementsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "criticality=internal, NONE, NONE", "criticality=business, SOFTDOG, NONE",
-			"criticality=revenue, SOFTDOG, SOFTDOG", "watchdog=none, NONE, NONE" })
+			"criticality=revenue, SOFTDOG, NONE", "watchdog=none, NONE, NONE" })
 	void onlyANewClusterGetsAWatchdogThatItDidNotHave(String query, Watchdog fresh, Watchdog running) {
 		assertThat(wizard(query, Map.of()).plan().watchdog()).isEqualTo(fresh);
-		assertThat(wizard(query, Map.of("size", "full-3")).plan().watchdog()).isEqualTo(running);
+		assertThat(Recommendations.generated(answers(query), Map.of("size", "full-3")).plan().watchdog())
+			.isEqualTo(running);
 	}
 
 	@Test

@@ -45,7 +45,7 @@ public class RoundTripTests {
 			"criticality=internal&host-failures=two", "failover-errors=not-tolerated&host-failures=two",
 			"layers=separate&host-failures=two", "hosts=two", "sites=two", "hosts=two&etcd=existing" })
 	void forLayoutsBesideThePresets(String query) {
-		assertThat(differences(Recommendations.answers("derive=all&" + query))).isEmpty();
+		assertThat(differences(Recommendations.answers(query))).isEmpty();
 	}
 
 	@ParameterizedTest
@@ -53,18 +53,10 @@ public class RoundTripTests {
 	void theFullDesignAlwaysHasHaproxy(int hosts) {
 		Map<String, Object> inventory = Recommendations.hosts(Collections.nCopies(hosts, "").toArray(String[]::new));
 		inventory.put("design", "full");
-		for (String query : List.of("", "derive=all&write-load=heavy", "derive=all&criticality=lab", "hosts=one")) {
+		for (String query : List.of("", "write-load=heavy", "criticality=lab", "hosts=one")) {
 			assertThat(ADVISOR.evaluate(Recommendations.answers(query), inventory).plan().shape().design()).as(query)
 				.isEqualTo(Design.FULL);
 		}
-	}
-
-	@Test
-	void aReleasedRequestKeepsItsRolesAndLearnsOfTodaysAdvice() {
-		Evaluation kept = ADVISOR.evaluate(Recommendations.answers("derive=all&criticality=internal&host-failures=two"),
-				Recommendations.hosts("", "", "", "", ""));
-		assertThat(kept.plan().shape().size()).isEqualTo("simple-4w");
-		assertThat(kept.notices().get(0).change()).contains("design: recommended").doesNotContain("Enter 5");
 	}
 
 	/** Enters the hosts without roles, and with the roles that the form ticks. */

@@ -26,7 +26,7 @@ class RunningShapesTests {
 	void everySizeIsKeptWithEveryEntryPoint(String network, String drivers, String entry) {
 		for (Footprint size : EnumSet.complementOf(EnumSet.of(Footprint.SIMPLE_1))) {
 			for (String sites : List.of("one", "three")) {
-				Recommendation kept = ADVISOR.consult(
+				Recommendation kept = Recommendations.generated(
 						Map.of("criticality", "internal", "network", network, "drivers", drivers, "sites", sites),
 						Map.of("size", size.id(), "entry", entry));
 
@@ -37,27 +37,21 @@ class RunningShapesTests {
 		}
 	}
 
-	@Test
-	void anOlderRoutedRequestKeepsItsLoadBalancer() {
-		Recommendation kept = ADVISOR.consult(Map.of("network", "routed"),
-				Map.of("hosts", hosts("10.0.1.1", "10.0.2.1", "10.0.3.1")));
+	@ParameterizedTest
+	@CsvSource({ "other-cloud, keepalived, network, openstack", "routed, external-lb, load-balancer, existing" })
+	void anEarlierFileKeepsItsEntryPoint(String network, String entry, String question, String answer) {
+		Recommendation kept = Recommendations.generated(Map.of("network", network),
+				Map.of("size", "simple-3", "entry", entry));
 
-		assertThat(kept.inventory()).containsEntry("size", "simple-3").containsEntry("entry", "external-lb");
-		assertThat(kept.warnings()).extracting(Finding::rule).contains("entry-point-is-kept", "balancer-is-not-proven");
-	}
-
-	@Test
-	void anOlderRequestForASmallCloudProviderKeepsItsVirtualIp() {
-		assertThat(ADVISOR
-			.consult(Map.of("network", "other-cloud"),
-					Map.of("vip", "10.0.1.9/24", "hosts", hosts("10.0.1.1", "10.0.1.2", "10.0.1.3")))
-			.inventory()).containsEntry("entry", "keepalived");
+		assertThat(kept.inventory()).containsEntry("size", "simple-3").containsEntry("entry", entry);
+		assertThat(kept.advice().answers().option(question)).isEqualTo(answer);
+		assertThat(kept.warnings()).extracting(Finding::rule).contains("entry-point-is-kept");
 	}
 
 	@Test
 	void onlyHaproxyHostsShareASubnetInARoutedNetwork() {
 		assertThat(ADVISOR
-			.consult(Map.of("network", "routed"),
+			.consult(Map.of("network", "routed", "backups", "none"),
 					Map.of("vip", "10.0.4.9", "hosts",
 							hosts("10.0.1.1", "10.0.2.1", "10.0.3.1", "10.0.4.1", "10.0.4.2")))
 			.inventory()).containsEntry("size", "full-5").containsEntry("vip", "10.0.4.9/24");
@@ -65,7 +59,8 @@ class RunningShapesTests {
 
 	@Test
 	void witnessSiteStoresNoDataWhenThreeHostsAreEntered() {
-		Recommendation sized = ADVISOR.consult(Map.of("sites", "two-and-witness", "rpo", "zero"),
+		Recommendation sized = ADVISOR.consult(
+				Recommendations.bare("criticality=internal&sites=two-and-witness&rpo=zero"),
 				Map.of("vip", "10.0.1.9", "hosts", hosts("10.0.1.1", "10.0.1.2", "10.9.9.3")));
 
 		assertThat(sized.advice().settings().asMap()).containsEntry("footprint", "simple-2w")

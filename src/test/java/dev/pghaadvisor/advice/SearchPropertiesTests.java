@@ -12,6 +12,8 @@ import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.intent.ImpliedAnswers;
+import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.layout.Standing;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.advice.planner.Planner;
@@ -108,7 +110,7 @@ class SearchPropertiesTests {
 
 	@Test
 	void noMixOfTheDecidingAnswersWeakensAClusterForAShorterOutage() {
-		Stream<Map<String, String>> all = Stream.of(Map.of("derive", "all"));
+		Stream<Map<String, String>> all = Stream.of(Map.of());
 		for (String question : List.of("hosts", "sites", "etcd", "load-balancer")) {
 			all = all.flatMap((asked) -> each(asked, question));
 		}
@@ -130,7 +132,7 @@ class SearchPropertiesTests {
 			"without-standby=stop&reporting=replica&sites=two-and-witness",
 			"rto=hour&rpo=zero&reporting=replica&layers=separate&sites=distant&etcd=existing" })
 	void norDoesItWhereOneNeedCostsAnother(String query) {
-		steps(Recommendations.answers("derive=all&" + query), "hosts", SearchPropertiesTests::missesMore);
+		steps(Recommendations.answers(query), "hosts", SearchPropertiesTests::missesMore);
 		assertThat(this.wrong).isEmpty();
 	}
 
@@ -148,7 +150,7 @@ class SearchPropertiesTests {
 			"availability, rto=hour&replication=strict&reporting=replica&routing=advanced&network=routed&hosts=five",
 			"host-failures, rto=45s&replication=strict&read-scaling=now&failover-errors=not-tolerated&layers=separate&sites=distant&hosts=five" })
 	void norDoesItWhereNoClusterMeetsEverything(String need, String query) {
-		steps(Recommendations.answers("derive=all&" + query), need,
+		steps(Recommendations.answers(query), need,
 				(lax, strict) -> isStrongerSomewhere(lax, strict) && !isStrongerSomewhere(strict, lax));
 		assertThat(this.wrong).isEmpty();
 	}
@@ -160,7 +162,7 @@ class SearchPropertiesTests {
 		Stream<Map<String, String>> known = Stream
 			.of("network=aws", "network=azure", "network=gcp", "network=other-cloud",
 					"sites=two&criticality=internal&rpo=zero")
-			.map((query) -> Recommendations.answers("derive=all&" + query));
+			.map((query) -> Recommendations.answers(query));
 		Stream.concat(known, Stream.generate(() -> SeededAnswers.next(random)).limit(Sweep.cases(8, 300)))
 			.forEach((asked) -> {
 				Map<Integer, Double> byMachines = new HashMap<>();
@@ -254,7 +256,8 @@ class SearchPropertiesTests {
 
 	private static Optional<Trial> trial(Map<String, String> answers) {
 		RuleBook book = ADVISOR.ruleBook();
-		return new Planner(book, Requests.read(book, answers, Map.of())).trial();
+		return new Planner(book, ImpliedAnswers.addTo(Intent.of(Answers.of(book.questionnaire(), answers), Map.of())))
+			.trial();
 	}
 
 }

@@ -17,7 +17,7 @@ public final class SeededAnswers {
 
 	/** Leaves out most answers, as people do. */
 	public static Map<String, String> next(Random random) {
-		Map<String, String> answers = new TreeMap<>(Map.of("derive", (random.nextInt(4) > 0) ? "all" : "none"));
+		Map<String, String> answers = new TreeMap<>();
 		Recommendations.ADVISOR.questionnaire()
 			.questions()
 			.stream()

@@ -81,7 +81,7 @@ class SizeOptionsTests {
 	}
 
 	private static List<String> sizes(Map<String, String> answers) {
-		return ADVISOR.consult(answers, Map.of())
+		return ADVISOR.consult(Recommendations.bare(answers), Map.of())
 			.explanation()
 			.sizeOptions()
 			.stream()

@@ -30,11 +30,11 @@ class SizingTests {
 
 	private static final Advisor ADVISOR = new Advisor(RuleBook.bundled(), Measurements.bundled());
 
-	private static final Map<String, String> INTERNAL = Map.of("criticality", "internal");
+	private static final Map<String, String> INTERNAL = Recommendations.bare("criticality=internal");
 
 	@ParameterizedTest
-	@CsvSource({ "3, simple-3, 0", "4, simple-3, 1", "5, full-5, 0", "6, simple-6, 0", "7, simple-6, 1", "8, full-8, 0",
-			"9, simple-6, 3" })
+	@CsvSource({ "3, simple-3, 0", "4, simple-3, 1", "5, simple-4w, 0", "6, simple-6, 0", "7, simple-4db-3etcd, 0",
+			"8, simple-4db-3etcd, 1", "9, simple-4db-3etcd, 2" })
 	void hostCountDeterminesTheSize(int hosts, String size, int unused) {
 		Recommendation recommendation = ADVISOR.consult(INTERNAL, Map.of("hosts", hosts(hosts)));
 		assertThat(plan(recommendation).shape().size()).isEqualTo(size);
@@ -52,14 +52,13 @@ class SizingTests {
 		Recommendation kept = new Advisor(RuleBook.bundled(), Measurements.bundled()).consult(
 				Map.of("criticality", "internal", "routing", "pooling"), Map.of("hosts", List.of(host, host, host)));
 
-		assertThat(kept.keepsRunning()).isTrue();
-		assertThat(kept.advice().design()).isEqualTo(Design.FULL);
+		assertThat(plan(kept).shape().design()).isEqualTo(Design.FULL);
 	}
 
 	@Test
 	void infersWhichOfFiveEnteredHostsRunPostgresql() {
 		Finding notice = ADVISOR.consult(INTERNAL, Map.of("hosts", hosts(5))).warnings().get(0);
-		assertThat(notice.message()).contains("PostgreSQL runs on db1, db2, db3.");
+		assertThat(notice.message()).contains("PostgreSQL runs on db1, db2, db3, db4.");
 		assertThat(notice.because()).contains(said("layout.counted.because"), said("layout.counted.because"));
 	}
 
@@ -68,7 +67,7 @@ class SizingTests {
 		Recommendation built = ADVISOR.consult(INTERNAL, Map.of());
 		Map<String, Object> saved = new HashMap<>(plan(built).record());
 		assertThat(saved).containsEntry("design", "simple").containsEntry("size", "simple-3");
-		Map<String, String> demanding = Map.of("read-scaling", "now", "layers", "separate");
+		Map<String, String> demanding = Recommendations.bare("read-scaling=now&layers=separate");
 		Recommendation later = ADVISOR.consult(demanding, saved);
 		assertThat(plan(later).shape()).isEqualTo(plan(built).shape());
 		assertThat(later.warnings().get(0).message()).isEqualTo("The files keep the simple design on 3 hosts.");

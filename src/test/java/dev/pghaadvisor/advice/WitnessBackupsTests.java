@@ -29,7 +29,7 @@ class WitnessBackupsTests {
 	private static final Advisor ADVISOR = Recommendations.ADVISOR;
 
 	private static Map<String, String> answers(String pairs) {
-		Map<String, String> answers = new HashMap<>(Map.of("derive", "all", "criticality", "internal"));
+		Map<String, String> answers = new HashMap<>(Map.of("criticality", "internal"));
 		for (String pair : pairs.split(" ")) {
 			answers.put(pair.split("=")[0], pair.split("=")[1]);
 		}

@@ -27,8 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @TimeLimited
 class ArchivePushIT {
 
-	private static final Bundle BUNDLE = Components
-		.bundle(Reviews.ADVISOR.consult(Map.of("derive", "all"), Map.of()).plan(), Map.of());
+	private static final Bundle BUNDLE = Components.bundle(Reviews.ADVISOR.consult(Map.of(), Map.of()).plan(),
+			Map.of());
 
 	@TempDir
 	private Path folder;

@@ -24,8 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Requires(Requirement.HOST_SHELL)
 class ArchiveRepairIT {
 
-	private static final Bundle BUNDLE = Components
-		.bundle(Reviews.ADVISOR.consult(Map.of("derive", "all"), Map.of()).plan(), Map.of());
+	private static final Bundle BUNDLE = Components.bundle(Reviews.ADVISOR.consult(Map.of(), Map.of()).plan(),
+			Map.of());
 
 	private static final String HISTORY = "00000003.history";
 

@@ -24,8 +24,7 @@ class ClientSettingsTests {
 			"network=aws, BALANCER, 5432, true" })
 	void everySnippetHasTheClustersAddressAndTls(String answer, String host, String port, boolean tls) {
 		ClusterPlan plan = Recommendations.ADVISOR
-			.evaluate(Recommendations.answers("derive=all&" + answer),
-					Map.of("database", "shop", "applicationUser", "till"))
+			.evaluate(Recommendations.answers(answer), Map.of("database", "shop", "applicationUser", "till"))
 			.plan();
 		List<List<ClientSettings.Driver>> sections = ClientSettings.of(plan).sections();
 		assertThat(sections).extracting((section) -> section.get(0).id())
@@ -145,8 +144,7 @@ class ClientSettingsTests {
 	}
 
 	private static ClientSettings settings(String answers, Map<String, Object> inventory) {
-		return ClientSettings
-			.of(Recommendations.ADVISOR.evaluate(Recommendations.answers("derive=all&" + answers), inventory).plan());
+		return ClientSettings.of(Recommendations.ADVISOR.evaluate(Recommendations.answers(answers), inventory).plan());
 	}
 
 	private static String npgsql(String answers) {

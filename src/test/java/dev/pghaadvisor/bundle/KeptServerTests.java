@@ -34,8 +34,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class KeptServerTests {
 
 	private static Recommendation consult(String answers, String kept) {
-		return ADVISOR.consult(Recommendations.answers("derive=all&existing-data=same&" + answers),
-				Map.of("keptHost", kept));
+		return ADVISOR.consult(Recommendations.answers("existing-data=same&" + answers), Map.of("keptHost", kept));
 	}
 
 	private static String firstScreen(Recommendation recommendation) {

@@ -8,12 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
-import dev.pghaadvisor.questionnaire.RequestVersion;
 
 /**
  * Answer sets that cover every pair of options at least once. Each set starts from a
@@ -44,12 +42,12 @@ public final class Pairwise {
 		return KNOWN.computeIfAbsent(questionnaire.questions(), (questions) -> cover(questionnaire));
 	}
 
-	/** Requests every second set as version 2, and leaves out those without a cluster. */
+	/** Leaves out the sets without a cluster. */
 	public static List<Sample> samples(List<Map<String, String>> sets) {
-		return IntStream.range(0, sets.size()).mapToObj((index) -> {
-			RequestVersion version = (index % 2 == 0) ? RequestVersion.UNSTATED : RequestVersion.TWO;
-			return Sample.of(sets.get(index) + " in version " + version, sets.get(index), version);
-		}).filter((sample) -> sample.recommendation().hasBundle()).toList();
+		return sets.stream()
+			.map((set) -> Sample.of(set.toString(), set))
+			.filter((sample) -> sample.recommendation().hasBundle())
+			.toList();
 	}
 
 	private static List<Map<String, String>> cover(Questionnaire questionnaire) {

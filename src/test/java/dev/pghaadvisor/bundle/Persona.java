@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.request.ClusterRequest;
@@ -116,10 +117,14 @@ public enum Persona {
 	}
 
 	Persona(String shape, Map<String, String> answers, Map<String, Object> inventory) {
-		Map<String, String> strict = new HashMap<>(answers);
+		// Each persona adds its own features to a bare cluster.
+		Map<String, String> strict = new HashMap<>(Recommendations.BARE);
+		strict.putAll(answers);
 		strict.putAll(Map.of("rto", "30s", "rpo", "zero"));
+		Map<String, Object> fields = new HashMap<>(inventory);
+		fields.put("interface", "eth0");
 		this.shape = shape;
-		this.request = new ClusterRequest(strict, inventory, null);
+		this.request = new ClusterRequest(strict, fields, null);
 	}
 
 	public static List<Sample> samples() {

@@ -7,7 +7,6 @@ import java.util.Set;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.RuleBook;
@@ -44,7 +43,7 @@ class PresetBundlesTests {
 	@Test
 	void answersSurviveARoundTrip() {
 		Map<String, String> given = Map.of("availability", "99.99", "rto", "30s", "team", "not-sure");
-		Sample sample = Sample.of("round trip", given, RequestVersion.UNSTATED);
+		Sample sample = Sample.of("round trip", given);
 		Advice advice = this.book.advise(Answers.of(this.book.questionnaire(), given));
 		Shape shape = sample.plan().shape();
 		Bundle bundle = sample.bundle();
@@ -54,7 +53,7 @@ class PresetBundlesTests {
 		assertThat(Answers.of(this.book.questionnaire(), answers).settled()).isEqualTo(advice.answers().settled());
 		@SuppressWarnings("unchecked")
 		Map<String, Object> inventory = (Map<String, Object>) read.get("inventory");
-		assertThat(Inventory.parse(shape, inventory)).isEqualTo(Inventory.example(shape));
+		assertThat(Inventory.parse(shape, inventory)).isEqualTo(sample.plan().inventory());
 	}
 
 	private <T> T yaml(String text) {

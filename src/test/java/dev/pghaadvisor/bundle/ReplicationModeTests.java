@@ -103,7 +103,7 @@ class ReplicationModeTests {
 	@ParameterizedTest
 	@CsvSource({ "strict, {verdict.rto.current-replicas}, 2.2 h", "by-need, {verdict.rto.within-lag::10}, 68 min" })
 	void forecastsAllowForWhatTheModeWaitsFor(String replication, @Worded String condition, String restore) {
-		Recommendation advice = Reviews.ADVISOR.consult(Map.of("derive", "all", "replication", replication), Map.of());
+		Recommendation advice = Reviews.ADVISOR.consult(Map.of("replication", replication), Map.of());
 		assertThat(advice.requirements()).filteredOn((one) -> one.question().equals("rto"))
 			.singleElement()
 			.satisfies((one) -> assertThat(one.reason().english()).contains(condition));
@@ -113,9 +113,9 @@ class ReplicationModeTests {
 	@ParameterizedTest
 	@CsvSource({ "witness, 2", "s3, 0" })
 	void losingAWitnessStopsOnlyTheBackupsThatItKeeps(String backups, int designs) {
-		assertThat(Reviews.ADVISOR
-			.consult(Map.of("derive", "all", "hosts", "two-and-witness", "backups", backups), Map.of())
-			.forecasts()).filteredOn((one) -> one.how().english().contains(said("outage.witness-keeps-backups", 42)))
+		assertThat(
+				Reviews.ADVISOR.consult(Map.of("hosts", "two-and-witness", "backups", backups), Map.of()).forecasts())
+			.filteredOn((one) -> one.how().english().contains(said("outage.witness-keeps-backups", 42)))
 			.hasSize(designs);
 	}
 

@@ -11,7 +11,6 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.BundleKind;
-import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.ClusterRequest;
 
@@ -27,7 +26,7 @@ import static dev.pghaadvisor.advice.Recommendations.ADVISOR;
 public final class Sample {
 
 	/** The wizard's cluster if no answer is changed. */
-	public static final Sample DEFAULT = of("default", Map.of(), RequestVersion.TWO);
+	public static final Sample DEFAULT = of("default", Map.of());
 
 	static final Sample DEFAULT_SCRIPT = DEFAULT.asScriptZip();
 
@@ -54,7 +53,7 @@ public final class Sample {
 	static final List<Sample> PRESETS = ADVISOR.ruleBook()
 		.presets()
 		.stream()
-		.map((preset) -> of("preset-" + preset.id(), preset.answers(), RequestVersion.TWO))
+		.map((preset) -> of("preset-" + preset.id(), preset.answers()))
 		.toList();
 
 	private final String name;
@@ -72,8 +71,8 @@ public final class Sample {
 			.of(() -> Advised.of(ADVISOR, request).withFiles(ADVISOR, request.files()).recommendation());
 	}
 
-	public static Sample of(String name, Map<String, String> answers, RequestVersion version) {
-		return new Sample(name, new ClusterRequest(answers, Map.of(), null).in(version));
+	public static Sample of(String name, Map<String, String> answers) {
+		return new Sample(name, new ClusterRequest(answers, Map.of(), null));
 	}
 
 	static List<Sample> all() {
@@ -90,12 +89,12 @@ public final class Sample {
 		Map<String, Object> inventory = new HashMap<>(this.request.inventory());
 		inventory.putAll(fields);
 		return new Sample(this.name + " " + changes,
-				new ClusterRequest(answers, inventory, null, this.request.files(), this.request.version()));
+				new ClusterRequest(answers, inventory, null, this.request.files()));
 	}
 
 	public Sample asScriptZip() {
-		return new Sample(this.name + "-script", new ClusterRequest(this.request.answers(), this.request.inventory(),
-				null, BundleKind.CONFIGS, this.request.version()));
+		return new Sample(this.name + "-script",
+				new ClusterRequest(this.request.answers(), this.request.inventory(), null, BundleKind.CONFIGS));
 	}
 
 	private Sample named(String other) {

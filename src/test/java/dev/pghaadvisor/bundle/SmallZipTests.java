@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.forecast.outage.Forecasts;
@@ -87,7 +88,7 @@ class SmallZipTests {
 
 	@Test
 	void theReadmeHasFewCommandsAndEndsWithTheCheck() {
-		Bundle bundle = WRITER.bundle(small(ADVISOR.consult(Map.of("derive", "all", "backups", "own"), Map.of())));
+		Bundle bundle = WRITER.bundle(small(ADVISOR.consult(Map.of("backups", "own"), Map.of("interface", "eth0"))));
 		String readme = bundle.file("README.md").text();
 		long inBlocks = Pattern.compile("(?s)```sh\\n(.*?)```")
 			.matcher(readme)
@@ -170,8 +171,8 @@ class SmallZipTests {
 		assertThat(SmallZip.of(pair).offered()).isFalse();
 		assertThatExceptionOfType(SmallZip.RefusedException.class).isThrownBy(() -> small(pair))
 			.withMessage(SmallZip.of(pair).refusal().english());
-		assertThat(ADVISOR.consult(Map.of("hosts", "two", "platform", "rhel-9"), Map.of()).blockedBecause())
-			.contains("no files for two servers");
+		assertThat(ADVISOR.consult(Map.of("hosts", "two", "backups", "own", "platform", "rhel-9"), Map.of())
+			.blockedBecause()).contains("no files for two servers");
 	}
 
 	@Test
@@ -265,7 +266,7 @@ class SmallZipTests {
 	}
 
 	private static Recommendation consult(String question, String option) {
-		return ADVISOR.consult(Map.of(question, option), Map.of());
+		return ADVISOR.consult(Recommendations.bare(Map.of(question, option)), Map.of("interface", "eth0"));
 	}
 
 	private static Recommendation small(Recommendation full) {

@@ -4,15 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.rules.Finding;
-import dev.pghaadvisor.rules.RuleBook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,7 +28,8 @@ class StandbyBundleTests {
 
 	private static ClusterPlan plan(String standbyHosts, String standbyVip) {
 		return Persona.MONITORING.plan(TWO_SITES,
-				Map.of("vip", "10.1.0.100/24", "standbyHosts", standbyHosts, "standbyVip", standbyVip, "hosts",
+				Map.of("design", "simple", "vip", "10.1.0.100/24", "standbyHosts", standbyHosts, "standbyVip",
+						standbyVip, "hosts",
 						IntStream.of(1, 2, 3)
 							.mapToObj((number) -> Map.of("name", "db" + number, "address", "10.1.0.1" + number))
 							.toList()));
@@ -123,9 +122,10 @@ class StandbyBundleTests {
 
 	@Test
 	void twoServersShareABackupHostAndAnApplicationsNeeds() {
-		Bundle bundle = Components
-			.bundle(Persona.MONITORING.plan(Map.of("hosts", "two", "rpo", "seconds", "backups", "host"),
-					Map.of("locale", "en_US.UTF-8", "extensionPackages", List.of("postgis"))), Map.of());
+		Bundle bundle = Components.bundle(Persona.MONITORING
+			.plan(Map.of("hosts", "two", "rpo", "seconds", "backups", "host"), Map.of("backupHostAddress", "192.0.2.41",
+					"locale", "en_US.UTF-8", "extensionPackages", List.of("postgis"))),
+				Map.of());
 		for (String site : List.of("", "second/")) {
 			assertThat(bundle.file(site + "inventory.yml").text()).contains("backup1:").doesNotContain("backup1-b");
 			assertThat(bundle.file(site + "topology.json").text()).contains("postgresql-17-postgis-3", "locales");
@@ -134,13 +134,12 @@ class StandbyBundleTests {
 	}
 
 	@Test
-	void anEarlierRequestWithExampleHostsKeepsBothBackupHosts() {
-		ClusterPlan plan = new Advisor(RuleBook.bundled(), Measurements.of(Map.of()))
-			.consult(Map.of("sites", "distant", "hosts", "three", "backups", "host"),
-					Map.of("hosts",
-							IntStream.of(1, 2, 3)
-								.mapToObj((number) -> Map.of("name", "db" + number, "address", "192.0.2.1" + number))
-								.toList()))
+	void anEarlierFileWithExampleHostsKeepsBothBackupHosts() {
+		ClusterPlan plan = Recommendations.generated(Map.of("sites", "distant", "hosts", "three", "backups", "host"),
+				Map.of("size", "simple-3", "hosts",
+						IntStream.of(1, 2, 3)
+							.mapToObj((number) -> Map.of("name", "db" + number, "address", "192.0.2.1" + number))
+							.toList()))
 			.plan();
 		assertThat(Components.bundle(plan, Map.of()).files()).containsKeys("second/hosts/pg3-b/install.sh",
 				"second/hosts/backup1-b/install.sh", "second/tasks/follow-site-step.yml");

@@ -6,7 +6,6 @@ import java.util.Map;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.request.Continuation;
 import org.junit.jupiter.api.Test;
@@ -34,28 +33,27 @@ class WhoConnectsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "network=aws", "load-balancer=existing" })
 	void aNewClusterAdmitsTheConnectionsOfALoadBalancerThatCanProbeIt(String answer) {
-		ClusterPlan plan = plan("version=2&" + answer);
+		ClusterPlan plan = plan(answer);
 		assertThat(sources(plan, 5432)).contains(HOSTS, APPLICATIONS).containsAll(sources(plan, 8008));
 	}
 
 	@Test
 	void typedSubnetsReplaceTheAssumedOnes() {
 		this.inventory.put("balancerCidrs", "10.7.0.0/28");
-		assertThat(sources(plan("version=2&network=aws"), 5432)).contains("10.7.0.0/28").doesNotContain(HOSTS);
+		assertThat(sources(plan("network=aws"), 5432)).contains("10.7.0.0/28").doesNotContain(HOSTS);
 	}
 
 	@Test
-	void aClusterThatMightRunKeepsItsFirewall() {
-		assertThat(sources(plan("derive=all&network=aws"), 5432)).contains(APPLICATIONS).doesNotContain(HOSTS);
+	void aRunningClusterKeepsItsFirewall() {
 		this.inventory.putAll(Map.of("size", "simple-3", "entry", "cloud-lb"));
-		assertThat(sources(plan("version=2&network=aws"), 5432)).contains(APPLICATIONS).doesNotContain(HOSTS);
+		assertThat(sources(plan("network=aws"), 5432)).contains(APPLICATIONS).doesNotContain(HOSTS);
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "derive=all", "version=2" })
+	@ValueSource(strings = { "", "read-scaling=now" })
 	void repeatingARequestNeitherWidensNorNarrowsTheFirewall(String builtWith) {
 		ClusterPlan running = plan(builtWith + "&network=aws");
-		ClusterRequest own = new ClusterRequest(Map.of("network", "aws"), this.inventory, null).in(RequestVersion.TWO);
+		ClusterRequest own = new ClusterRequest(Map.of("network", "aws"), this.inventory, null);
 		ClusterRequest again = Continuation.of(own, ADVISOR, running);
 		assertThat(sources(ADVISOR.evaluate(again.answers(), again.inventory()).plan(), 5432))
 			.isEqualTo(sources(running, 5432));

@@ -30,7 +30,7 @@ class CommandsTests {
 	private static final String ANSWERS = """
 			answers:
 			  criticality: internal
-			  availability: 99.9
+			  backups: own
 			inventory:
 			  cluster: shop
 			  vip: 10.8.0.10/24
@@ -42,7 +42,7 @@ class CommandsTests {
 			""";
 
 	private static final String AS_JSON = """
-			{"answers": {"criticality": "internal", "availability": "99.9"},
+			{"answers": {"criticality": "internal", "backups": "own"},
 			 "inventory": {"cluster": "shop", "vip": "10.8.0.10/24", "databaseCores": 2, "hosts": [
 			  {"name": "db1", "address": "10.8.0.11"}, {"name": "db2", "address": "10.8.0.12"},
 			  {"name": "db3", "address": "10.8.0.13"}]}}""";
@@ -113,7 +113,7 @@ class CommandsTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			internal      | intrenal      | :2:16: answers.criticality:
-			availability  | availabilty   | :3:16: answers.availabilty:
+			backups       | bakups        | :3:11: answers.bakups:
 			10.8.0.12     | 10.8.0.300    | :10:26: inventory.hosts[1].address:
 			databaseCores | databaseCoers | :7:18: inventory.databaseCoers:
 			inventory     | inventroy     | :5:3: Unknown key 'inventroy'

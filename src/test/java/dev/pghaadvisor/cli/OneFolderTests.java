@@ -57,7 +57,7 @@ class OneFolderTests {
 			backups: own, load-balancer: existing | 3
 			""")
 	void anUnchangedFileChangesNothing(String answers, int hosts) throws IOException {
-		String text = "answers: {derive: all, " + answers + "}\ninventory:\n  vip: 10.8.0.10/24\n  hosts:\n"
+		String text = "answers: {" + answers + "}\ninventory:\n  vip: 10.8.0.10/24\n  hosts:\n"
 				+ IntStream.rangeClosed(1, hosts)
 					.mapToObj("  - {name: db%1$d, address: 10.8.0.1%1$d}\n"::formatted)
 					.collect(Collectors.joining());

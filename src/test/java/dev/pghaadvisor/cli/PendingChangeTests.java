@@ -253,8 +253,7 @@ class PendingChangeTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(
-			strings = { KEPT, START + ", keptHost: pg1}\nanswers: {derive: all, hosts: two, existing-data: same}" })
+	@ValueSource(strings = { KEPT, START + ", keptHost: pg1}\nanswers: {hosts: two, existing-data: same}" })
 	void theCommandsUseInterimUntilTheJoinHasFinished(String kind) throws IOException {
 		Folder folder = installed(kind);
 		folder.edit("5MB", "9MB");

@@ -57,7 +57,6 @@ class PortableAnswersTests {
 			Map<String, String> answers = SeededAnswers.next(random);
 			Map<String, Object> request = new TreeMap<>(Map.of("answers", answers));
 			if (random.nextInt(4) > 0) {
-				answers.remove("derive");
 				request.put("version", 2);
 			}
 			ClusterPlan advised = file(new Yaml().dumpAsMap(request)).advise(ADVISOR).recommendation().plan();

@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class AnyTopologyTests {
 
 	private static final Advice ADVICE = RuleBook.bundled()
-		.advise(Answers.of(RuleBook.bundled().questionnaire(), Map.of()));
+		.advise(Answers.recorded(RuleBook.bundled().questionnaire(), Map.of()));
 
 	@Test
 	void fiveDatabasesWithAnExistingEtcdNeedNoPreset() {

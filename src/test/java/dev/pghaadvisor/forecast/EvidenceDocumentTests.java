@@ -6,6 +6,7 @@ import java.util.Map;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.CurrentFigures;
+import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.evidence.DesignTable;
 import dev.pghaadvisor.forecast.evidence.Evidence;
@@ -38,8 +39,7 @@ class EvidenceDocumentTests {
 		String name = "debian-13-simple-3-rpo-seconds.json";
 		String json = EvidenceTests.fixture(name);
 		Evidence old = Evidence.read(name, json);
-		String today = Components.fingerprint(
-				new Advisor(EvidenceJudge.BOOK, Measurements.of(Map.of())).consult(old.options(), Map.of()).plan());
+		String today = Components.fingerprint(Recommendations.ofRecording(Recommendations.ADVISOR, old).plan());
 		Advisor current = advisor(name, Evidence.read(name, json.replace(old.bundleSha256(), today)));
 		assertThat(CurrentFigures.of(current).otherSetbacks()).extracting((one) -> one.drill().scenario())
 			.contains(Scenario.LEADER_PEERCUT, Scenario.LEADER_VMPAUSE)

@@ -2,7 +2,6 @@ package dev.pghaadvisor.forecast;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,7 +11,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Recommendations;
-import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.forecast.client.Run;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
@@ -88,15 +86,8 @@ record EvidenceJudge(String name, Evidence evidence, Map<String, String> excused
 		return left;
 	}
 
-	/** The current rules might need more answers to produce the recorded shape. */
 	private ClusterPlan plan() {
-		Map<String, String> answers = new HashMap<>();
-		if (!this.evidence.options().containsKey("derive")) {
-			answers.putAll(Persona.of(this.evidence.shape().id()).answers());
-			answers.keySet().removeAll(List.of("rto", "rpo"));
-		}
-		answers.putAll(this.evidence.answers());
-		return Recommendations.recorded(answers, this.evidence.shape().nodes());
+		return Recommendations.recorded(this.evidence.options(), this.evidence.shape().nodes());
 	}
 
 	private String key(Evidence.Drill drill) {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.CurrentFigures;
+import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.client.Lane;
 import dev.pghaadvisor.forecast.client.Run;
@@ -93,7 +94,7 @@ class RecordedEvidenceTests {
 	@Test
 	void theDefaultsAndEveryPresetWereMeasuredUnderLoad() {
 		Advisor advisor = new Advisor(EvidenceJudge.BOOK, RECORDINGS);
-		Stream.concat(Stream.of(Map.of("derive", "all")), EvidenceJudge.BOOK.presets().stream().map(Preset::answers))
+		Stream.concat(Stream.of(Map.<String, String>of()), EvidenceJudge.BOOK.presets().stream().map(Preset::answers))
 			.forEach((answers) -> {
 				ClusterPlan plan = advisor.consult(answers, Map.of()).plan();
 				assertThat(advisor.measurements().of(plan.shape().withoutAddOns(), Timers.of(plan)))
@@ -114,7 +115,8 @@ class RecordedEvidenceTests {
 			.filteredOn(Evidence::asShipped)
 			.isNotEmpty()
 			.allSatisfy((evidence) -> {
-				for (Forecast forecast : Forecasts.of(advisor.evaluate(evidence.answers(), Map.of()).plan())) {
+				for (Forecast forecast : Forecasts
+					.of(Recommendations.recorded(evidence.options(), evidence.shape().nodes()))) {
 					evidence.drill(forecast.scenario())
 						// A forecast without a bound only covers runs that count from the
 						// repair.
@@ -304,7 +306,8 @@ class RecordedEvidenceTests {
 	/** Returns the fixture with every run set to the currently expected value. */
 	private static Evidence fitting(UnaryOperator<Evidence.Drill> change) throws IOException {
 		Evidence evidence = Evidence.read(SIMPLE, EvidenceTests.fixture(SIMPLE));
-		Advice advice = EvidenceJudge.BOOK.advise(Answers.of(EvidenceJudge.BOOK.questionnaire(), evidence.options()));
+		Advice advice = EvidenceJudge.BOOK
+			.advise(Answers.recorded(EvidenceJudge.BOOK.questionnaire(), evidence.options()));
 		ClusterPlan plan = Components.plan(advice, Inventory.example(Shape.of(advice)));
 		List<Evidence.Drill> drills = Forecasts.of(plan)
 			.stream()

@@ -33,7 +33,7 @@ class RecordedSwitchoversTests {
 
 	private final Advisor advisor = new Advisor(EvidenceJudge.BOOK, Measurements.bundled());
 
-	private final Recommendation defaults = this.advisor.consult(Map.of("derive", "all"), Map.of());
+	private final Recommendation defaults = this.advisor.consult(Map.of(), Map.of());
 
 	private final Evidence latest = Measurements.bundled()
 		.of(this.defaults.plan().shape().withoutAddOns(), Timers.of(this.defaults.plan()))

@@ -32,8 +32,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class FormFuzzTests {
 
 	private static final List<String> PAGES = List.of("/", "/advisor", "/advisor", "/advice", "/advice/hosts",
-			"/advice/demo", "/compare", "/advice/files/", "/advice/raw/", "/advice/bundle.zip", "/language/de", "/r/",
-			"/rules/", "/reports");
+			"/advice/demo", "/advice/files/", "/advice/raw/", "/advice/bundle.zip", "/language/de", "/r/", "/rules/",
+			"/reports");
 
 	private static final List<String> PARAMETERS = List.of("criticality", "rto", "hosts", "network", "step", "a", "b",
 			"since", "beside", "back", "assume-crash", "assume-mistake-minutes", "file");

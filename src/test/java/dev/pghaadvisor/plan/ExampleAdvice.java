@@ -44,7 +44,7 @@ public final class ExampleAdvice {
 	/** Returns advice with short timeouts, synchronous mode and the given overrides. */
 	public static Advice of(Design design, Map<String, String> settings, Map<String, String> answers) {
 		Map<String, String> values = new HashMap<>(
-				BOOK.settings(Answers.of(BOOK.questionnaire(), Map.of()), design).asMap());
+				BOOK.settings(Answers.recorded(BOOK.questionnaire(), Map.of()), design).asMap());
 		values.putAll(COMMON);
 		values.put("footprint", (design == Design.FULL) ? "full-8" : "simple-3");
 		values.putAll(settings);
@@ -52,13 +52,13 @@ public final class ExampleAdvice {
 		values.keySet()
 			.forEach((key) -> reasons.put(key, new Finding("rule-of-" + key, new Effect.SetValue(key, "set"),
 					Map.of("rto", "30s"), "A reason for " + key + " that a person can read.", List.of())));
-		return new Advice(Answers.of(questionnaire(), answers), design, List.of(), List.of(), List.of(), List.of(),
+		return new Advice(Answers.of(questionnaire(), answers), design, List.of(), List.of(), List.of(),
 				new Settings(values, reasons), "0123456789abcdef");
 	}
 
 	/** Returns blocked advice, which recommends no design. */
 	public static Advice blocked() {
-		return new Advice(Answers.of(questionnaire(), Map.of()), null, List.of(), List.of(), List.of(), List.of(),
+		return new Advice(Answers.of(questionnaire(), Map.of()), null, List.of(), List.of(), List.of(),
 				new Settings(Map.of(), Map.of()), "0123456789abcdef");
 	}
 

@@ -19,18 +19,18 @@ class ConsequenceTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			derive=all                 | criticality=lab          | leads to the simple design and needs 3
-			derive=all criticality=lab | criticality=business     | leads to the full design and needs 4
-			layers=separate            | hosts=three              | needs 3 machines instead of 8
-			derive=all                 | availability=99.99       | leaves one requirement unmet
-			derive=none                | rpo=zero                 | wait for a replica
-			derive=none                | rto=30s                  | {effect.outage:35}
+			criticality=business       | criticality=lab          | leads to the simple design and needs 3
+			criticality=lab            | criticality=business     | leads to the full design and needs 4
+			layers=separate            | hosts=three              | needs 4 machines instead of 9
+			criticality=business       | availability=99.99       | leaves one requirement unmet
+			replication=by-need        | rpo=zero                 | wait for a replica
+			replication=by-need        | rto=30s                  | {effect.outage:35}
 			criticality=internal       | network=aws              | {effect.entry.cloud-lb}
 			failure-domains=separate   | failure-domains=unknown  | {effect.new-warning}
-			derive=none                | encryption=plain         | {effect.other-warnings}
-			derive=none                | failure-domains=separate | removes a warning
-			derive=none                | logging=sessions         | {effect.settings}
-			derive=none                | drivers=single-host      | leaves the cluster as it is
+			replication=by-need        | encryption=plain         | {effect.other-warnings}
+			replication=by-need        | failure-domains=separate | removes a warning
+			replication=by-need        | logging=sessions         | {effect.settings}
+			replication=by-need        | drivers=single-host      | leaves the cluster as it is
 			host-failures=two          | hosts=two                | {effect.blocked}
 			platform=kubernetes        | storage=nvme             | {effect.still-blocked}
 			platform=kubernetes        | platform=debian-13       | {effect.design.full}
@@ -41,9 +41,9 @@ class ConsequenceTests {
 
 	@Test
 	void quotesTheChangedAnswersButNotThoseThatFollow() {
-		assertThat(between("derive=all", "criticality=lab").orElseThrow().answers()).containsExactly(
+		assertThat(between("hosts=five", "criticality=lab").orElseThrow().answers()).containsExactly(
 				new Consequence.ChangedAnswer("How critical is the database?", "Business application", "Lab or test"));
-		assertThat(between("derive=none", "rpo=not-sure storage=nvme").orElseThrow().answers())
+		assertThat(between("criticality=business", "rpo=not-sure storage=nvme").orElseThrow().answers())
 			.extracting(Consequence.ChangedAnswer::after)
 			.containsExactly("Not sure", "NVMe");
 	}

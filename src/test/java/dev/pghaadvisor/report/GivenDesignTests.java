@@ -40,14 +40,12 @@ class GivenDesignTests {
 		ReportView view = WRITER.view(recommendation);
 		assertThat(view.headline()).startsWith("Keep the " + size.split("-")[0] + " design: ");
 		assertThat(view.why()).isEqualTo(KEPT);
-		assertThat(view.margin()).isEmpty();
 		assertThat(view.changes()).isEmpty();
 		assertThat(view.advised()).startsWith(advised.replaceFirst("[.]$", ""));
 		WRITER.documents(recommendation)
 			.forEach((name, file) -> assertThat(new String(file, StandardCharsets.UTF_8).replace("&#39;", "'")).as(name)
 				.contains("Keep the ", KEPT, advised.replaceFirst("[.]$", ""))
-				.doesNotContain(existing("Build the "), said("margin.clear.full"), said("margin.clear.simple"),
-						said("margin.close.simple"), ">Recommended<", "(recommended)"));
+				.doesNotContain(existing("Build the "), ">Recommended<", "(recommended)"));
 	}
 
 	@Test
@@ -57,23 +55,22 @@ class GivenDesignTests {
 	}
 
 	@Test
-	void explainsWhenTheHostCountOverridesTheRecommendedDesign() {
+	void explainsWhenTheHostCountOverridesTheRecommendedSize() {
 		List<Map<String, String>> hosts = IntStream.rangeClosed(1, 5)
 			.mapToObj((host) -> Map.of("name", "db" + host, "address", "192.0.2." + host))
 			.toList();
-		ReportView view = WRITER
-			.view(Recommendations.ADVISOR.consult(Map.of("criticality", "internal"), Map.of("hosts", hosts)));
-		assertThat(view.headline()).isEqualTo(said("headline.build-full.on", said("headline.hosts", 5)));
-		assertThat(view.why()).isEqualTo(said("layout.counted.entered", 5));
-		assertThat(view.margin()).isEmpty();
+		ReportView view = WRITER.view(
+				Recommendations.ADVISOR.consult(Recommendations.bare("criticality=internal"), Map.of("hosts", hosts)));
+		assertThat(view.machines()).hasSize(5);
+		assertThat(view.why()).startsWith(said("layout.counted.entered", 5));
 		assertThat(view.advised())
 			.startsWith("Your answers call for the simple design on 3 hosts. Enter 3 hosts to get that size. ");
 	}
 
 	@Test
 	void doesNotLabelARuleBasedDesignAsKept() {
-		ReportView view = WRITER
-			.view(Recommendations.ADVISOR.consult(Map.of("criticality", "internal"), Map.of("size", "simple-3")));
+		ReportView view = WRITER.view(Recommendations.ADVISOR.consult(Recommendations.bare("criticality=internal"),
+				Map.of("size", "simple-3")));
 		assertThat(view.headline()).isEqualTo(said("headline.build-simple.on", said("headline.hosts", 3)));
 		assertThat(view.advised()).isEmpty();
 	}

@@ -2,7 +2,6 @@ package dev.pghaadvisor.report;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendations;
@@ -24,7 +23,7 @@ class MeasuredReportsTests {
 		Evidence evidence = Recommendations.evidence(Recommendations.RECORDED);
 		Advisor advisor = Recommendations.advisor(evidence);
 		ReportWriter writer = new ReportWriter(advisor);
-		ReportView view = writer.view(advisor.consult(evidence.options(), Map.of()));
+		ReportView view = writer.view(Recommendations.ofRecording(advisor, evidence));
 		ReportView.Side simple = view.sides().get(0);
 		assertThat(simple.forecasts()).allSatisfy((outage) -> assertThat(outage.evidence())
 			.startsWith(evidence.drills().stream().anyMatch((drill) -> drill.scenario().equals(outage.scenario()))

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.report.document.Brief;
 import dev.pghaadvisor.report.view.DesignReasons;
 import dev.pghaadvisor.report.view.ReportView;
@@ -52,13 +53,17 @@ class RecommendedClusterTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "hosts=two, simple-1, backups=host", "hosts=five, full-2w, replication=by-need&watchdog=none",
-			"hosts=two, full-3, replication=quorum&watchdog=none",
-			"sites=two-and-witness, full-4w, replication=by-need&backups=host",
-			"read-scaling=now&work=mixed, full-3, read-age=seconds" })
-	void aRunningClusterKeepsItsSettings(String query, String size, String settings) {
-		assertThat(consult(query, Map.of("size", size)).advice().answers().options())
-			.containsAllEntriesOf(Recommendations.answers(settings));
+	@CsvSource({ "hosts=two&backups=host, simple-1", "hosts=five, full-2w", "hosts=two&replication=quorum, full-3",
+			"sites=two-and-witness&backups=host, full-4w", "read-scaling=now&work=mixed, full-3" })
+	void aRunningClusterKeepsItsSettings(String query, String size) {
+		Map<String, String> recorded = Answers
+			.recorded(Recommendations.ADVISOR.questionnaire(), Recommendations.answers(query))
+			.options();
+
+		assertThat(Recommendations.generated(Recommendations.answers(query), Map.of("size", size))
+			.advice()
+			.answers()
+			.options()).isEqualTo(recorded);
 	}
 
 	@ParameterizedTest
@@ -120,7 +125,7 @@ class RecommendedClusterTests {
 	}
 
 	private static Recommendation consult(String query, Map<String, ?> inventory) {
-		return Recommendations.ADVISOR.consult(Recommendations.answers("derive=all&" + query), inventory);
+		return Recommendations.ADVISOR.consult(Recommendations.answers(query), inventory);
 	}
 
 	private static ReportView view(Recommendation advice) {

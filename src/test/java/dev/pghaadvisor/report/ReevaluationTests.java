@@ -28,17 +28,20 @@ class ReevaluationTests {
 
 	private static final JsonMapper JSON = JsonMapper.builder().build();
 
+	/** A report stores these, and all of them count as given. */
+	private static final Map<String, String> SETTLED = Recommendations.simple().settled();
+
 	private final Advisor advisor = Recommendations.ADVISOR;
 
 	private final ReportWriter writer = new ReportWriter(this.advisor);
 
-	private final Recommendation recommendation = Recommendations.simple();
+	private final Recommendation recommendation = Recommendations.ADVISOR.consult(SETTLED, Map.of());
 
 	private final SortedMap<String, byte[]> files = files(this.recommendation);
 
 	@Test
 	void aCurrentReportHasNoDifferences() {
-		Reevaluation today = Reevaluation.of(this.writer, earlier(Recommendations.MONITORING, null, this.files));
+		Reevaluation today = Reevaluation.of(this.writer, earlier(SETTLED, null, this.files));
 		assertThat(today.notes()).isEmpty();
 		assertThat(today.differences()).isEmpty();
 	}
@@ -51,7 +54,7 @@ class ReevaluationTests {
 			((ObjectNode) setting(view, "loop-wait")).put("name", "gone-since");
 			((ObjectNode) view.path("warnings").get(0)).put("rule", "old-risk").put("message", "A risk of old.");
 		});
-		Reevaluation today = Reevaluation.of(this.writer, earlier(then, Recommendations.MONITORING, null, this.files));
+		Reevaluation today = Reevaluation.of(this.writer, earlier(then, SETTLED, null, this.files));
 		assertThat(today.differences())
 			.contains(
 					new Difference("Recommendation", "The full design fits",
@@ -65,7 +68,7 @@ class ReevaluationTests {
 	@Test
 	void listsFilesThatWouldChange() {
 		SortedMap<String, byte[]> other = files(Recommendations.full());
-		Reevaluation today = Reevaluation.of(this.writer, earlier(Recommendations.MONITORING, null, other));
+		Reevaluation today = Reevaluation.of(this.writer, earlier(SETTLED, null, other));
 		assertThat(today.differences())
 			.contains(new Difference("File hosts/lb1/etc/haproxy/haproxy.cfg", "present", "-"),
 					new Difference("File hosts/pg1/etc/patroni/config.yml", "present", "different content"),
@@ -76,7 +79,7 @@ class ReevaluationTests {
 	@Test
 	void listsObsoleteAnswersAndSkipsTheFileComparison() {
 		Reevaluation today = Reevaluation.of(this.writer, earlier(Map.of("criticality", "internal", "failover-errors",
-				"tolerated", "colour", "blue", "workload", "gigantic"), null, this.files));
+				"tolerated", "rto", "hour", "colour", "blue", "workload", "gigantic"), null, this.files));
 		assertThat(today.notes()).containsExactlyInAnyOrder("The question \"colour\" is no longer asked.",
 				"\"gigantic\" is no longer a valid answer to \"%s\". The default applies: %s."
 					.formatted(question("workload").text(), question("workload").option("medium").label()));
@@ -85,8 +88,8 @@ class ReevaluationTests {
 
 	@Test
 	void replacesAnIncompatibleInventoryWithExampleValues() {
-		Reevaluation today = Reevaluation.of(this.writer, earlier(Recommendations.MONITORING,
-				Map.of("hosts", List.of(Map.of("name", "pg1", "address", "192.0.2.11"))), this.files));
+		Reevaluation today = Reevaluation.of(this.writer,
+				earlier(SETTLED, Map.of("hosts", List.of(Map.of("name", "pg1", "address", "192.0.2.11"))), this.files));
 		assertThat(today.notes()).containsExactly(said("compare.hosts-invalid"));
 	}
 

@@ -48,7 +48,7 @@ class ReportTextTests {
 			""")
 	void aReportSaysThisOnceAndNeverThat(String query, @Worded String once, @Worded String never) {
 		ReportView view = new ReportWriter(Recommendations.ADVISOR)
-			.view(Recommendations.ADVISOR.consult(Recommendations.answers("version=2&" + query), Map.of()));
+			.view(Recommendations.ADVISOR.consult(Recommendations.answers(query), Map.of()));
 		assertThat(Markdown.render("report", view)).containsOnlyOnce(once);
 		if (never != null) {
 			assertThat(Markdown.render("report", view)).doesNotContain(existing(never));

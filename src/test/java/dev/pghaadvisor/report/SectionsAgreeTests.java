@@ -43,7 +43,7 @@ class SectionsAgreeTests {
 
 	private static List<Case> cases() {
 		List<Map<String, String>> answers = new ArrayList<>();
-		RARE.forEach((query) -> answers.add(Recommendations.answers("derive=all&" + query)));
+		RARE.forEach((query) -> answers.add(Recommendations.answers(query)));
 		Random random = SeededAnswers.random(1);
 		Stream.generate(() -> SeededAnswers.next(random)).limit(Sweep.cases(150, 1500)).forEach(answers::add);
 		return answers.stream().flatMap((one) -> Case.of(one).stream()).toList();

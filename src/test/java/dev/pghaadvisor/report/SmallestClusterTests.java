@@ -93,8 +93,7 @@ class SmallestClusterTests {
 	@Test
 	void aWeakerClusterIsOnlyOffered() {
 		String query = "etcd=existing&sites=three&load-balancer=existing&hosts=five&rto=45s";
-		ClusterPlan plan = Recommendations.ADVISOR.evaluate(Recommendations.answers("derive=all&" + query), Map.of())
-			.plan();
+		ClusterPlan plan = Recommendations.ADVISOR.evaluate(Recommendations.answers(query), Map.of()).plan();
 		assertThat(plan.synchronous().strict()).isTrue();
 		assertThat(plan.shape().nodes().databases()).isEqualTo(3);
 		assertThat(view(query, Map.of()).decision().requirements().toString())
@@ -116,8 +115,8 @@ class SmallestClusterTests {
 	@Test
 	void aVerdictDoesNotDependOnTheRanking() {
 		String query = "hosts=two-and-witness&rpo=zero&without-standby=stop&sites=two";
-		assertThat(Stream.of(query, query + "&second-site=one")).allSatisfy((one) -> assertThat(Requirements.statuses(
-				Recommendations.ADVISOR.evaluate(Recommendations.answers("derive=all&" + one), Map.of()).assessment()))
+		assertThat(Stream.of(query, query + "&second-site=one")).allSatisfy((one) -> assertThat(Requirements
+			.statuses(Recommendations.ADVISOR.evaluate(Recommendations.answers(one), Map.of()).assessment()))
 			.containsEntry("host-failures", Requirement.Status.MISSED));
 	}
 
@@ -125,7 +124,7 @@ class SmallestClusterTests {
 	void theAvailabilityOfOneServerFollowsItsSize() {
 		assertThat(Stream.of(500, 9000)
 			.map((size) -> Recommendations.ADVISOR
-				.evaluate(Recommendations.answers("derive=all&hosts=one"), Map.of("databaseSizeGb", size))
+				.evaluate(Recommendations.answers("hosts=one"), Map.of("databaseSizeGb", size))
 				.assessment()
 				.availability()
 				.peopleSeconds()))
@@ -135,7 +134,7 @@ class SmallestClusterTests {
 
 	private static ReportView view(String query, Map<String, ?> inventory) {
 		return new ReportWriter(Recommendations.ADVISOR)
-			.view(Recommendations.ADVISOR.consult(Recommendations.answers("derive=all&" + query), inventory));
+			.view(Recommendations.ADVISOR.consult(Recommendations.answers(query), inventory));
 	}
 
 }

@@ -8,7 +8,6 @@ import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.Sample;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.rules.RuleBook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,15 +20,15 @@ class DetectedInterfaceTests {
 	private static final Advisor ADVISOR = new Advisor(RuleBook.bundled(), Measurements.of(Map.of()));
 
 	@ParameterizedTest
-	@CsvSource({ "TWO, '', auto", "TWO, ens18, ens18", "UNSTATED, '', eth0", "UNSTATED, Auto, auto" })
-	void aNewClusterDetectsItsInterfaceUnlessTheRequestIsOlder(RequestVersion version, String typed, String expected) {
-		assertThat(plan(request(version, typed)).record()).containsEntry("interface", expected);
+	@CsvSource({ "'', auto", "ens18, ens18", "Auto, auto" })
+	void aNewClusterDetectsItsInterface(String typed, String expected) {
+		assertThat(plan(request(typed)).record()).containsEntry("interface", expected);
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "eth0, TWO, ''", "ens18, TWO, auto", "auto, TWO, ''", "auto, UNSTATED, ''" })
-	void aRunningClusterKeepsItsInterface(String running, RequestVersion version, String typed) {
-		ClusterRequest changed = Continuation.of(request(version, typed), ADVISOR, plan(request(version, running)));
+	@CsvSource({ "eth0, ''", "ens18, auto", "auto, ''" })
+	void aRunningClusterKeepsItsInterface(String running, String typed) {
+		ClusterRequest changed = Continuation.of(request(typed), ADVISOR, plan(request(running)));
 		assertThat(plan(changed).record()).containsEntry("interface", running);
 	}
 
@@ -41,15 +40,12 @@ class DetectedInterfaceTests {
 			.allSatisfy((file) -> assertThat(file.path()).endsWith("/keepalived.conf"));
 	}
 
-	private static ClusterRequest request(RequestVersion version, String typed) {
-		return new ClusterRequest(Map.of("derive", "all"), typed.isEmpty() ? Map.of() : Map.of("interface", typed),
-				null)
-			.in(version);
+	private static ClusterRequest request(String typed) {
+		return new ClusterRequest(Map.of(), typed.isEmpty() ? Map.of() : Map.of("interface", typed), null);
 	}
 
 	private static ClusterPlan plan(ClusterRequest request) {
-		ClusterRequest complete = request.upgrade(ADVISOR.ruleBook()).request();
-		return Objects.requireNonNull(ADVISOR.consult(complete.answers(), complete.inventory()).plan());
+		return Objects.requireNonNull(Advised.of(ADVISOR, request).recommendation().plan());
 	}
 
 }

@@ -95,7 +95,9 @@ class OtherFilesTests {
 
 	@Test
 	void ourOwnTwoSitesHaveNoFindingTogether() {
-		ClusterPlan plan = Reviews.ADVISOR.consult(Map.of("sites", "two", "backups", "host"), Map.of()).plan();
+		ClusterPlan plan = Reviews.ADVISOR
+			.consult(Map.of("sites", "two", "second-site", "by-need", "backups", "host"), Map.of())
+			.plan();
 		Review review = Reviews.of(Components.bundle(plan, Map.of())
 			.files()
 			.values()

@@ -201,7 +201,7 @@ class UnderstoodLinesTests {
 	@CsvSource({ "criticality, business", "criticality, internal", "failover-errors, not-tolerated",
 			"platform, debian-12", "hosts, two-and-witness" })
 	void aGeneratedCheckIsOnlyUnderstoodWithItsOwnArgument(String question, String answer) {
-		Map<String, String> files = generated(Map.of("derive", "all", question, answer));
+		Map<String, String> files = generated(Map.of(question, answer));
 		assertThat(Reviews.failover(files).reply()).isEqualTo(Reply.YES);
 		files.replaceAll((path, text) -> text.replaceAll("check[.]sh[a-z ]*\"", "check.sh typo\""));
 		assertThat(Reviews.failover(files).reply()).isNotEqualTo(Reply.YES);
@@ -218,7 +218,7 @@ class UnderstoodLinesTests {
 
 	@Test
 	void aCheckThatAsksTheOtherMembersOnAWrongPortIsQuoted() {
-		Map<String, String> files = generated(Map.of("derive", "all"));
+		Map<String, String> files = generated(Map.of());
 		assertThat(Reviews.failover(files).reply()).isEqualTo(Reply.YES);
 		files.replaceAll((path, text) -> text.replace(":8008/liveness", ":8009/liveness"));
 		Answer answer = Reviews.failover(files);

@@ -34,7 +34,7 @@ class ArticleCasesTests {
 			"failover-errors, not-tolerated", "read-scaling, now", "routing, advanced" })
 	void oneStrictRequirementSelectsTheFullDesignEvenForALab(String question, String option) {
 		Preset lab = BOOK.presets().get(0);
-		Answers answers = Answers.of(BOOK.questionnaire(), lab.answers())
+		Answers answers = Answers.recorded(BOOK.questionnaire(), lab.answers())
 			.with(Map.of(question, option, "team", "dba-on-call"));
 		assertThat(BOOK.advise(answers).design()).isEqualTo(Design.FULL);
 	}
@@ -155,21 +155,14 @@ class ArticleCasesTests {
 	}
 
 	@Test
-	void anAnswerOneStepBelowTheThresholdIsANearMiss() {
-		assertThat(advise(Map.of("read-scaling", "planned")).nearMisses()).extracting(NearMiss::rule)
-			.contains("reads-need-a-read-pool")
-			.doesNotContain("mission-critical-favours-full");
-	}
-
-	@Test
 	void providesTheAlternativeDesignAndItsSettingsOnRequest() {
-		Answers answers = Answers.of(BOOK.questionnaire(), Map.of());
+		Answers answers = Answers.recorded(BOOK.questionnaire(), Map.of());
 		assertThat(BOOK.settings(answers, Design.SIMPLE).asMap()).containsEntry("footprint", "simple-3");
 		assertThat(BOOK.settings(answers, Design.FULL).asMap()).containsEntry("footprint", "full-3");
 	}
 
 	private static Advice advise(Map<String, String> answers) {
-		return BOOK.advise(Answers.of(BOOK.questionnaire(), answers));
+		return BOOK.advise(Answers.recorded(BOOK.questionnaire(), answers));
 	}
 
 	private static int number(Settings settings, String key) {

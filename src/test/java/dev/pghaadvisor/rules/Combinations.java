@@ -68,7 +68,7 @@ final class Combinations {
 	}
 
 	Answers answers(int combination) {
-		return Answers.of(this.book.questionnaire(), options(combination));
+		return Answers.recorded(this.book.questionnaire(), options(combination));
 	}
 
 	Map<String, String> options(int combination) {

@@ -47,6 +47,35 @@ class EarlierFolderTests {
 	}
 
 	@Test
+	void ourSuggestionsLeaveAChangedDefaultAlone() throws Exception {
+		copyWithout("wizard.yaml");
+		Path file = this.folder.resolve("questionnaire.yaml");
+		Files.writeString(file,
+				Files.readString(file).replaceFirst("(?s)(id: write-load.*?default: )moderate", "$1heavy"));
+
+		Answers own = Answers.of(RuleBook.load(this.folder, SupportedChoices.ALL).questionnaire(),
+				Map.of("criticality", "internal"));
+
+		assertThat(own.options()).containsEntry("write-load", "heavy")
+			.containsEntry("workload", "small")
+			.containsEntry("backups", "host");
+	}
+
+	@Test
+	void presetsAndSuggestionsOfEarlierReleasesStillLoad() throws Exception {
+		copyWithout("presets.yaml");
+		Files.writeString(this.folder.resolve("presets.yaml"),
+				"- { id: ours, title: Ours, description: Our usual one., answers: { rpo: zero, derive: all } }");
+		Files.writeString(this.folder.resolve("wizard.yaml"),
+				"- { question: availability, derive: { from: criticality, on-request: true, note: from us, options: { business: best-effort } } }");
+
+		RuleBook book = RuleBook.load(this.folder, SupportedChoices.ALL);
+
+		assertThat(book.presets().get(0).answers()).isEqualTo(Map.of("rpo", "zero"));
+		assertThat(Answers.of(book.questionnaire(), Map.of()).option("availability")).isEqualTo("99.9");
+	}
+
+	@Test
 	@Exhaustive
 	void eachFileIsOptional() throws Exception {
 		for (String name : RuleFiles.bundled().texts().keySet()) {
@@ -60,6 +89,7 @@ class EarlierFolderTests {
 	void aCustomQuestionOverridesANewerOneWithTheSameId() throws Exception {
 		copyWithout("backups.yaml");
 		Files.delete(this.folder.resolve("presets.yaml"));
+		Files.delete(this.folder.resolve("situations.yaml"));
 		Files.writeString(this.folder.resolve("questionnaire.yaml"), """
 				    - id: backups
 				      kind: circumstance

@@ -67,7 +67,7 @@ class ExamplesTests {
 
 	private static Set<String> fired(Map<String, String> answers) {
 		Set<String> fired = new LinkedHashSet<>();
-		BOOK.advise(Answers.of(BOOK.questionnaire(), answers)).findings().forEach((one) -> fired.add(one.rule()));
+		BOOK.advise(Answers.recorded(BOOK.questionnaire(), answers)).findings().forEach((one) -> fired.add(one.rule()));
 		return fired;
 	}
 

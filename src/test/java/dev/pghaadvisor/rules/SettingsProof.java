@@ -52,7 +52,7 @@ final class SettingsProof {
 			// Resolve only this setting, because the others would dominate the run time.
 			Resolver alone = new Resolver(List.of(declaration), resolver.setting(declaration.key()));
 			for (Map<String, String> combination : combinations) {
-				Answers answers = Answers.of(this.book.questionnaire(), combination);
+				Answers answers = Answers.recorded(this.book.questionnaire(), combination);
 				for (Design design : Design.values()) {
 					for (Failover failover : Failover.values()) {
 						one(alone, declaration, answers, design, failover, seen, wrong);

@@ -109,14 +109,6 @@ class StoredSchemasTests {
 	}
 
 	@Test
-	void aVerdictThatStoresNoOtherStatusKeepsItsOwn() {
-		String json = fixture("schema-16.json").replaceFirst("\"status\": ?\"met\"", "\"status\":\"consequence\"");
-		ReportView view = EarlierReports.read(json);
-		assertThat(view.withReleasedStatuses().decision().requirements()).isEqualTo(view.decision().requirements())
-			.anyMatch((verdict) -> verdict.status().equals("consequence"));
-	}
-
-	@Test
 	void aReportShowsTheReplayThatWasStoredWithIt() {
 		String json = fixture("schema-13.json").replaceFirst("\"recorded\": ?\"[\\d-]+\"",
 				"\"recorded\":\"2001-02-03\"");

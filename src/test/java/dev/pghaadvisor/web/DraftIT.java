@@ -38,7 +38,7 @@ class DraftIT extends BrowserTest {
 		Collections.shuffle(edits, random);
 		Page page = open(desktop().setJavaScriptEnabled(seed % 2 == 0));
 		page.onRequest((request) -> assertThat(request.url()).doesNotContain(subnet, "vm1"));
-		page.navigate("/advice?derive=all&availability=99.95");
+		page.navigate("/advice?availability=99.95");
 		for (Consumer<Page> edit : edits) {
 			edit.accept(page);
 			page.locator("#get-files").waitFor();
@@ -70,7 +70,7 @@ class DraftIT extends BrowserTest {
 	@Test
 	void startingFromAReportDerivesEverythingElseAgain() throws IOException {
 		Page page = open(desktop());
-		page.navigate("/advice?criticality=lab&derive=all");
+		page.navigate("/advice?criticality=lab");
 		typeHosts(page, "10.8.0.");
 		startFromAReport(page);
 		answer(page, "criticality-business");
@@ -86,7 +86,7 @@ class DraftIT extends BrowserTest {
 	@Test
 	void theTickedRolesAreBuiltAfterALimitOnHosts() throws IOException {
 		Page page = open(desktop());
-		page.navigate("/advice?derive=all");
+		page.navigate("/advice");
 		typeHosts(page, "10.8.0.");
 		answer(page, "hosts-two");
 		enterHosts(page);

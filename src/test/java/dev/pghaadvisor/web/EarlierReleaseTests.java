@@ -63,6 +63,7 @@ class EarlierReleaseTests {
 	void omittedAnswersUseCurrentDefaults() throws IOException {
 		Map<String, Object> request = file();
 		request.remove("rulesVersion");
+		request.put("answers", Map.of("backups", "own", "monitoring", "none"));
 		assertThat(ask("/api/v1/advice", request)).hasStatusOk()
 			.bodyJson()
 			.extractingPath("$.notices")

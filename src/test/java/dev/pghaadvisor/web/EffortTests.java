@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @PagesTest
 class EffortTests {
 
-	private static final String UNMET = "derive=all&rto=30s&availability=99.999&sites=two";
+	private static final String UNMET = "rto=30s&availability=99.999&sites=two";
 
 	@Autowired
 	private MockMvcTester mvc;

@@ -94,7 +94,7 @@ class FilesIT extends BrowserTest {
 	@Exhaustive
 	void aFailedUpdateSaysSoAndCanBeRepeated() {
 		Page page = laptop("en");
-		page.navigate("/advice/hosts?derive=all");
+		page.navigate("/advice/hosts");
 		page.route("**/hosts/drawing", (route) -> route.fulfill(new Route.FulfillOptions().setStatus(429)));
 		page.fill("#cluster", "orders");
 		assertThat(page.locator("#stale")).isVisible();

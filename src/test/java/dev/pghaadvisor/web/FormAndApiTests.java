@@ -27,7 +27,7 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** With {@code derive: all}, the API builds the cluster that the form builds. */
+/** The API builds the cluster that the form builds. */
 @PagesTest
 class FormAndApiTests {
 
@@ -36,7 +36,7 @@ class FormAndApiTests {
 
 	@Test
 	void hostsInThreeSubnetsGetHaproxyAndNoInventedLoadBalancer() throws IOException {
-		Map<String, String> answers = Map.of("derive", "all", "network", "routed", "hosts", "three");
+		Map<String, String> answers = Map.of("network", "routed", "hosts", "three");
 		assertThat(fromApi(answers, 3, true)).isEqualTo(fromForm(answers, 3, true))
 			.contains("full-3")
 			.doesNotContain("load-balancer: existing");
@@ -51,7 +51,7 @@ class FormAndApiTests {
 		int cases = Sweep.cases(15, 60);
 		for (int number = 0; number < cases; number++) {
 			Map<String, String> answers = SeededAnswers.next(random);
-			answers.putAll(Map.of("derive", "all", "network", networks.get(number % networks.size())));
+			answers.putAll(Map.of("network", networks.get(number % networks.size())));
 			answers.remove("backups");
 			ClusterPlan plan = Recommendations.ADVISOR.evaluate(answers, Map.of()).plan();
 			if (plan != null) {

@@ -89,7 +89,7 @@ abstract class HistoryJourneys extends BrowserTest {
 	void backKeepsAnAnswerThatReplacedAnOffer() {
 		Tab tab = newTab();
 		String asynchronous = "[data-offer][value*='replication=by-need']";
-		tab.open("/advice?derive=all");
+		tab.open("/advice");
 		tab.follow(asynchronous);
 		tab.go("history.back()");
 		assertThat(tab.form()).doesNotContainKey("replication");
@@ -105,7 +105,7 @@ abstract class HistoryJourneys extends BrowserTest {
 		Tab tab = newTab();
 		Journey journey = new Journey(tab, "10.7.0.");
 		tab.download("#zip-full");
-		tab.open("/advice?criticality=lab&derive=all");
+		tab.open("/advice?criticality=lab");
 		assertThat(tab.form()).doesNotContainKey("vip");
 
 		tab.go("history.back()");
@@ -137,7 +137,7 @@ abstract class HistoryJourneys extends BrowserTest {
 		String report = tab.evaluate("location.pathname");
 		for (List<String> way : List.of(List.of("[data-topic=sla] th button"), List.of("#revise"),
 				List.of(SIMPLE_DESIGN, "#undo"))) {
-			tab.open("/advice?criticality=lab&derive=all");
+			tab.open("/advice?criticality=lab");
 			tab.open(report);
 			way.forEach(tab::follow);
 			journey.check(way.toString());
@@ -229,7 +229,7 @@ abstract class HistoryJourneys extends BrowserTest {
 	@Test
 	void forwardToExampleFilesShowsWhatWasTypedSince() {
 		Tab tab = newTab();
-		tab.open("/advice/hosts?criticality=lab&derive=all");
+		tab.open("/advice/hosts?criticality=lab");
 		tab.follow("#browse");
 		tab.follow(".configs [href*='/etcd']");
 		tab.go("history.go(-2)");
@@ -246,7 +246,7 @@ abstract class HistoryJourneys extends BrowserTest {
 	@Test
 	void anUnchangedStepComesFromThePageCache() {
 		Tab tab = newTab();
-		tab.open("/advice?derive=all");
+		tab.open("/advice");
 		tab.follow("footer a[href^='/api']");
 		tab.go("history.back()");
 

@@ -42,7 +42,7 @@ final class Journey {
 	Journey(Tab tab, String subnet) {
 		this.tab = tab;
 		this.subnet = subnet;
-		tab.open("/advisor?encryption=plain&derive=all");
+		tab.open("/advisor?encryption=plain");
 		arrive(this.expected);
 		toStep(2);
 		toStep(3);

@@ -28,16 +28,16 @@ class OneReportTests {
 	@ParameterizedTest
 	@CsvSource({ "criticality, lab", "hosts, one", "sites, two", "network, aws", "availability, 99.99" })
 	void stepTwoTheLinkAndTheFileHaveTheSameSectionsAndVerdict(String question, String option) throws IOException {
-		String query = "?" + question + "=" + option + "&derive=all";
+		String query = "?" + question + "=" + option + "";
 		String step = get("/advice" + query);
-		String link = Forms.create(this.mvc, question, option, "derive", "all").getResponse().getHeader("Location");
+		String link = Forms.create(this.mvc, question, option).getResponse().getHeader("Location");
 		List<String> headings = all("<h2[^>]*>([^<]*)", step);
 		String verdict = headings.get(0);
 
 		assertThat(headings).contains("Why this design", "What to order");
 		for (String page : List.of(step, get(link), get(link + "/report.html"))) {
 			assertThat(all("<h2[^>]*>([^<]*)", page)).isEqualTo(headings);
-			assertThat(page).contains("<title>" + verdict).doesNotContain("/compare");
+			assertThat(page).contains("<title>" + verdict);
 			assertThat(page.substring(page.indexOf("<main"))).doesNotContainPattern("\\d (s|min|h|GB|cores)\\b");
 			assertThat(all("<table([^>]*)>", page)).isNotEmpty().allMatch((table) -> table.contains("sheet"));
 		}
@@ -49,8 +49,7 @@ class OneReportTests {
 
 	@Test
 	void thePageAfterAnOfferSaysWhatChangedAndCanUndoIt() {
-		assertThat(Forms.post(this.mvc, "/advice", "derive", "all", "drivers", "single-host", "instead",
-				"/advice?derive=all&drivers=multi-host"))
+		assertThat(Forms.post(this.mvc, "/advice", "drivers", "single-host", "instead", "/advice?drivers=multi-host"))
 			.bodyText()
 			.containsSubsequence("id=\"taken\"", "value=\"single-host\"", "from “One host” to “Several hosts”",
 					said("effect.design.simple"), "Undo");
@@ -66,7 +65,7 @@ class OneReportTests {
 	@CsvSource({ "criticality=lab, configs full", "criticality=internal, configs full", "sites=two, full configs",
 			"platform=rhel-9, configs" })
 	void theZipThatSuitsBestComesFirstAndEachCountsItsFiles(String answer, String kinds) throws IOException {
-		String page = get("/advice/hosts?derive=all&" + answer);
+		String page = get("/advice/hosts?" + answer);
 		List<String> counts = new ArrayList<>();
 		for (String kind : kinds.split(" ")) {
 			byte[] zip = this.mvc.get()

@@ -54,22 +54,22 @@ class PagesIT extends BrowserTest {
 		}));
 		pages.put("replaced", at("/advisor?workload=huge&colour=blue"));
 		pages.put("advice-default", at("/advice").andThen(PagesIT::openDetails));
-		pages.put("offer-taken", at("/advice?derive=all").andThen((page) -> {
+		pages.put("offer-taken", at("/advice").andThen((page) -> {
 			page.click("#other-design .fix");
 			page.locator("#undo").waitFor();
 			page.click("#share");
 		}));
-		pages.put("advice-details", at("/advice/details?derive=all"));
+		pages.put("advice-details", at("/advice/details"));
 		pages.put("advice-simple", at(SIMPLE));
 		pages.put("advice-cloud", at("/advice?network=aws&pooler=transaction&backups=s3&monitoring=prometheus")
 			.andThen(PagesIT::enterHosts));
-		pages.put("sharing", at("/advice/hosts?derive=all").andThen((page) -> unfold(page, "#sharing")));
-		pages.put("files-incomplete", at("/advice/hosts?derive=all").andThen((page) -> {
+		pages.put("sharing", at("/advice/hosts").andThen((page) -> unfold(page, "#sharing")));
+		pages.put("files-incomplete", at("/advice/hosts").andThen((page) -> {
 			page.fill("#hosts-0-address", "10.20.0.11");
 			page.locator("#stand-ins").waitFor();
 			page.check("#reasons");
 		}));
-		pages.put("two-sites", at("/advice/hosts?sites=two&second-site=three&derive=all"));
+		pages.put("two-sites", at("/advice/hosts?sites=two&second-site=three"));
 		pages.put("demo", at("/advice/demo?pooler=session"));
 		pages.put("advice-assumed", at("/advice?assume-mistake-minutes=240&availability=99.99"));
 		pages.put("advice-assumed-wrong", at("/advice?assume-crash=often&assume-disk-full-minutes=-1"));
@@ -100,7 +100,6 @@ class PagesIT extends BrowserTest {
 		pages.put("review-fit", at("/review/example")
 			.andThen((page) -> page.navigate(page.locator(".actions [role=button]").getAttribute("href"))));
 		pages.put("review-check", at("/review/checks/haproxy-member-missing"));
-		pages.put("compare", at("/compare?b=read-scaling%3Dnow%26rpo%3Dzero").andThen(PagesIT::openDetails));
 		pages.put("file", at("/advice/files/hosts/pg1/etc/patroni/config.yml?beside=pg2"));
 		pages.put("readme", at("/advice/files/README.md"));
 		pages.put("troubleshooting", at("/advice/files/TROUBLESHOOTING.md"));
@@ -227,14 +226,6 @@ class PagesIT extends BrowserTest {
 					"() => Math.max(...[...document.querySelectorAll('td:last-child')].map(e => e.getBoundingClientRect().right))");
 			assertThat(right.doubleValue()).as(address).isPositive().isLessThanOrEqualTo(718);
 		}
-	}
-
-	@Test
-	void showsDifferencesInANeutralColour() {
-		Page page = open(desktop());
-		page.navigate("/compare?b=availability%3D99.99");
-		String colour = "(name) => getComputedStyle(document.querySelector(name)).color";
-		assertThat(page.evaluate(colour, ".results mark")).isEqualTo(page.evaluate(colour, ".results td"));
 	}
 
 	@Test

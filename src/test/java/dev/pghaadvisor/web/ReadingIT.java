@@ -48,7 +48,7 @@ class ReadingIT extends BrowserTest {
 	@Test
 	void theFirstScreenHoldsTheFiguresAndWhatToOrder() {
 		Page page = open(desktop().setViewportSize(1440, 900));
-		page.navigate("/advice?derive=all");
+		page.navigate("/advice");
 		for (String part : List.of("#verdict", "#why", ".tiles", ".purchase tbody tr:first-child")) {
 			assertThat(page.locator(part)).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
 		}
@@ -109,7 +109,7 @@ class ReadingIT extends BrowserTest {
 			"hosts=one&read-scaling=now" })
 	void paperHasAllOfAnOfferOrNothingAndRepeatsNoSentence(String answers) {
 		Page page = open(desktop());
-		page.navigate("/advice?derive=all&" + answers);
+		page.navigate("/advice?" + answers);
 		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
 		assertThat(page.locator(".offer:visible").all()).isNotEmpty()
 			.allSatisfy((offer) -> assertThat(offer.innerText()).isEqualToIgnoringWhitespace(offer.textContent()));
@@ -134,7 +134,7 @@ class ReadingIT extends BrowserTest {
 	@Test
 	void theRequiredFieldsAndTheDownloadsFitOneScreen() {
 		Page page = open(desktop().setViewportSize(1440, 900));
-		page.navigate("/advice/hosts?derive=all");
+		page.navigate("/advice/hosts");
 
 		assertThat(page.locator("[aria-required]:visible")).hasCount(5);
 		page.locator("[aria-required]:visible, #applicationCidrs, .take > button")
@@ -145,11 +145,11 @@ class ReadingIT extends BrowserTest {
 	@Test
 	void aPhoneShowsTheButtonOfShare() {
 		Page page = open(phone());
-		page.navigate("/advice?derive=all");
+		page.navigate("/advice");
 		page.click("#share");
 		assertThat(page.locator("#sharing > .card").evaluate("card => card.scrollHeight - card.clientHeight"))
 			.isEqualTo(0);
-		page.navigate("/advice/hosts?derive=all");
+		page.navigate("/advice/hosts");
 		page.fill("#hosts-0-address", "10.8.0.11");
 		page.click("#share");
 		assertThat(page.locator("#create")).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
@@ -158,7 +158,7 @@ class ReadingIT extends BrowserTest {
 	@Test
 	void theDownloadsStayInViewAndShowTheirCommands() {
 		Page page = withClipboard();
-		page.navigate("/advice/hosts?platform=debian-12&derive=all");
+		page.navigate("/advice/hosts?platform=debian-12");
 		page.locator("#optional").scrollIntoViewIfNeeded();
 		for (String id : List.of("#copy-file", "#zip-full", "#zip-configs", "#sharing")) {
 			assertThat(page.locator(id)).isInViewport();
@@ -239,7 +239,7 @@ class ReadingIT extends BrowserTest {
 	void theFirstPrintedPageHoldsTheDecision(String answers) {
 		// A4 within the margins of report.css, in CSS pixels.
 		Page page = open(desktop().setViewportSize(688, 1016));
-		page.navigate("/advice?derive=all&" + answers);
+		page.navigate("/advice?" + answers);
 		shareFromHere(page);
 		page.waitForURL("**/r/*");
 		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));

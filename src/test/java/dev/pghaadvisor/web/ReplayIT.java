@@ -54,7 +54,7 @@ class ReplayIT extends BrowserTest {
 	@Test
 	void aPhoneHasTheMainActionOnItsFirstScreen() {
 		Page page = open(phone());
-		for (String address : List.of("/", "/advice?derive=all", "/advice?criticality=lab&derive=all")) {
+		for (String address : List.of("/", "/advice", "/advice?criticality=lab")) {
 			page.navigate(address);
 			var button = page.locator("main [role=button]").first().boundingBox();
 			assertThat(button.y + button.height).as(address).isLessThan(page.viewportSize().height);
@@ -64,8 +64,8 @@ class ReplayIT extends BrowserTest {
 	@Test
 	void aReportPrintsOnFourPagesAtMost() {
 		Page page = open(desktop());
-		List<String> addresses = new ArrayList<>(List.of("/advice?derive=all&network=aws&existing-data=other",
-				"/advice?derive=all&criticality=revenue&sites=distant&read-scaling=now"));
+		List<String> addresses = new ArrayList<>(List.of("/advice?network=aws&existing-data=other",
+				"/advice?criticality=revenue&sites=distant&read-scaling=now"));
 		this.advisor.ruleBook()
 			.presets()
 			.forEach((preset) -> addresses.add(GivenAnswers.link("/advice", preset.answers())));

@@ -45,7 +45,7 @@ class SharingIT extends BrowserTest {
 	@Test
 	void ownAddressesAreOfferedOnceTypedAndExamplesNeedNoMore() {
 		Page page = open(desktop().setViewportSize(1366, 650));
-		page.navigate("/advice/hosts?derive=all");
+		page.navigate("/advice/hosts");
 		page.fill("#databaseMemoryGb", "48");
 		page.click("#share");
 		assertThat(page.isVisible("#addresses-mine")).isFalse();
@@ -65,7 +65,7 @@ class SharingIT extends BrowserTest {
 	@Test
 	void withoutJavaScriptOwnAddressesAreOfferedOnceTheyWereSent() {
 		Page page = open(desktop().setJavaScriptEnabled(false));
-		page.navigate("/advice/hosts?derive=all");
+		page.navigate("/advice/hosts");
 		page.fill("#hosts-0-address", "10.8.0.11");
 		page.click("#share");
 		assertThat(page.innerText("#sharing")).contains("Example addresses").doesNotContain("My addresses");
@@ -79,7 +79,7 @@ class SharingIT extends BrowserTest {
 	void yourReportsHaveTheirPurposeTimeAndMachines() {
 		Page page = open(desktop());
 		for (String purpose : List.of("<b>Shop</b>", "Billing")) {
-			page.navigate("/advice?derive=all");
+			page.navigate("/advice");
 			page.click("#share");
 			page.fill("#purpose", purpose);
 			page.press("#purpose", "Enter");
@@ -93,7 +93,7 @@ class SharingIT extends BrowserTest {
 
 	private Page withOwnHosts() {
 		Page page = open(desktop());
-		page.navigate("/advice?hosts=three&derive=all");
+		page.navigate("/advice?hosts=three");
 		enterHosts(page);
 		for (int host = 0; host < 3; host++) {
 			page.locator("#hosts-" + host + "-name").fill("vm" + (host + 1));

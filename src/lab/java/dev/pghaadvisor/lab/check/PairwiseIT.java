@@ -35,7 +35,6 @@ import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Output;
@@ -148,10 +147,10 @@ class PairwiseIT {
 		List<Sample> named = new ArrayList<>(List.of(Sample.DEFAULT));
 		named.addAll(Persona.samples());
 		// This entry point needs several answers, so pairs don't guarantee it.
-		named.add(Sample.of("external-lb", Map.of("load-balancer", "existing"), RequestVersion.UNSTATED));
+		named.add(Sample.of("external-lb", Map.of("load-balancer", "existing")));
 		for (Sample sample : named) {
 			ClusterRequest request = sample.request();
-			samples.add(Sample.of(sample.toString(), onAnImage(request.answers(), samples.size()), request.version())
+			samples.add(Sample.of(sample.toString(), onAnImage(request.answers(), samples.size()))
 				.with(Map.of(), request.inventory()));
 		}
 		if (Sweep.WHOLE) {
@@ -171,8 +170,7 @@ class PairwiseIT {
 			.filter((advice) -> advice.design() != null)
 			.map(Shape::of)
 			.filter((shape) -> !shape.id().equals(sample.plan().shape().id()))
-			.map((shape) -> Sample.of(shape.id(), answers, RequestVersion.UNSTATED)
-				.with(Map.of(), Built.of(shape).toMap()));
+			.map((shape) -> Sample.of(shape.id(), answers).with(Map.of(), Built.of(shape).toMap()));
 	}
 
 	/**
@@ -199,7 +197,7 @@ class PairwiseIT {
 	void ownLayoutsAreValid() throws IOException {
 		Map<String, Root> mine = ROOTS.get(Platform.DEBIAN_13);
 		Assumptions.assumeTrue(mine != null);
-		Sample plain = Sample.of("own layout", Map.of(), RequestVersion.UNSTATED);
+		Sample plain = Sample.of("own layout", Map.of());
 		Map<String, Object> own = Map.of("postgresqlSettings",
 				Map.of("work_mem", "32MB", "log_line_prefix", "%m '$HOME' `id` {{ x }}"), "pgHba",
 				List.of("hostssl all +staff 10.0.0.0/8 ldap ldapserver=ldap ldapprefix=\"uid=\""), "logicalSlots",

@@ -2,6 +2,7 @@ package dev.pghaadvisor.lab.check;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -80,7 +81,7 @@ class PreflightIT {
 						done
 						rm -rf /etc/pg-ha /etc/postgresql/17 /var/lib/postgresql/17 /srv/data /etc/systemd/system/postgresql@.service
 						[ ! -e /root/pid ] || kill $(cat /root/pid)
-						rm -rf /root/pid /root/bin /root/pg1 /etc/fstab /etc/systemd/logind.conf.d
+						rm -rf /etc/systemd/system/*.service.d/pg-ha.conf /root/pid /root/bin /root/pg1 /etc/fstab /etc/systemd/logind.conf.d
 						ip addr flush dev lo to 192.0.2.50
 						ln -sf ../usr/lib/os-release /etc/os-release
 						""");
@@ -342,6 +343,36 @@ class PreflightIT {
 		assertThat(small.text()).contains(complaints.get(0).replaceFirst(".*clock says .* UTC", ""),
 				"nothing was changed");
 		assertThat(List.of(full, small)).allMatch(Output::failed);
+		assertThat(listing()).isEqualTo(before);
+	}
+
+	/** The same request can give another design than it gave with an earlier release. */
+	@ParameterizedTest
+	@CsvSource({ "simple, full", "full, simple" })
+	void bothInstallersRefuseAnotherLayoutOnARunningHost(String running, String wanted) throws IOException {
+		Map<String, ClusterPlan> plans = Map.of("simple", PLAN, "full", Persona.BRANCH_OFFICE.plan(HARDWARE));
+		place(plans.get(running));
+		preflight().orThrow();
+		prepare(host,
+				"stub systemctl 'echo active'; for service in etcd patroni keepalived "
+						+ (running.equals("full") ? "haproxy" : "")
+						+ "; do install -D /dev/null /etc/systemd/system/$service.service.d/pg-ha.conf; done");
+		install(host, plans.get(running));
+		Output same = host.script("PATH=/root/bin:$PATH sh /root/install.sh files").within(60).run();
+		place(plans.get(wanted));
+		String before = listing();
+
+		Output ansible = host.script("PATH=/root/bin:$PATH sh /root/preflight.sh -").within(60).run();
+		List<Output> script = new ArrayList<>(List.of(install(host, plans.get(wanted))));
+		for (String verb : List.of("files", "check", "apply /etc/keepalived/keepalived.conf")) {
+			script.add(host.script("PATH=/root/bin:$PATH sh /root/install.sh " + verb).within(60).run());
+		}
+		place(PLAN);
+
+		assertThat(ansible.failed()).isTrue();
+		assertThat(ansible.text()).contains("this host runs cluster main, " + running + " design");
+		assertThat(script).allMatch((output) -> output.failed() && output.text().contains("for another layout"));
+		assertThat(same.text()).doesNotContain("another layout");
 		assertThat(listing()).isEqualTo(before);
 	}
 

@@ -47,7 +47,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @TestMethodOrder(MethodOrderer.DisplayName.class)
 class DemoIT {
 
-	private static final Map<String, String> SIMPLE = Map.of("derive", "all", "criticality", "internal");
+	private static final Map<String, String> SIMPLE = Map.of("criticality", "internal");
 
 	private static final String UP = "docker compose up";
 
@@ -106,7 +106,7 @@ class DemoIT {
 	@Test
 	@DisplayName("2-full")
 	void haproxyFreesQueriesAndKeepsReadsUnlessItIsCutOffToo() throws IOException {
-		RunningDemo demo = start(Map.of("derive", "all"));
+		RunningDemo demo = start(Map.of());
 		MatchResult roles = demo.healthy();
 		while (roles.group(1).equals(roles.group(2))) {
 			assertThat(lost(switchOver(demo))).isZero();
@@ -145,7 +145,7 @@ class DemoIT {
 	@Test
 	@DisplayName("3-witness")
 	void twoHostsAndAWitnessFailOverAndLeaveRoomForAnotherDemo() throws IOException {
-		RunningDemo demo = start(Map.of("derive", "all", "hosts", "two-and-witness"));
+		RunningDemo demo = start(Map.of("hosts", "two-and-witness"));
 		assertThat(demo.hostsWith("patroni/config.yml")).hasSize(2);
 		assertThat(errorAfter(pullTheCable(demo, "cable", demo.healthy().group(1)), "our")).isLessThanOrEqualTo(30);
 		demo.healthy();

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.lab.deploy;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 
 import tools.jackson.databind.json.JsonMapper;
@@ -23,7 +24,10 @@ public record Download(String folder, byte[] zip) {
 	}
 
 	public static Download of(MockMvcTester application, Map<String, String> answers, Map<String, Object> inventory) {
-		return ofBody(application, Map.of("answers", answers, "inventory", inventory));
+		Map<String, Object> fields = new HashMap<>(inventory);
+		// The recordings' checksums are those of files that name the interface.
+		fields.putIfAbsent("interface", "eth0");
+		return ofBody(application, Map.of("answers", answers, "inventory", fields));
 	}
 
 	/** Sends the given request body, such as the content of an answers.yaml. */

@@ -10,6 +10,7 @@ import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Footprint;
+import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Preset;
 import dev.pghaadvisor.rules.RuleBook;
 
@@ -17,7 +18,7 @@ import dev.pghaadvisor.rules.RuleBook;
  * A cluster for which the lab records evidence.
  *
  * @param name the file name, made up of the shape and the option
- * @param options the answers that differ from the defaults
+ * @param options the answers, which leave none to the wizard's suggestions
  * @param altered a description of the experimental change to the files, or empty if there
  * is none
  * @param alteration the shell command that applies the change in the bundle directory
@@ -134,7 +135,7 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 			return new RecordedCluster(name, options, "", "true");
 		}
 		if (name.endsWith(DEFAULTS)) {
-			return new RecordedCluster(name, Map.of("derive", "all"), "", "true");
+			return new RecordedCluster(name, settled(Map.of()), "", "true");
 		}
 		for (Preset preset : BOOK.presets()) {
 			if (name.endsWith(PRESET + preset.id())) {
@@ -142,23 +143,28 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 				// Containers can't load the softdog module.
 				options.replace("watchdog", "none");
 				options.putAll(EARLIER_PRESETS.getOrDefault(name, Map.of()));
-				return new RecordedCluster(name, options, "", "true");
+				return new RecordedCluster(name, settled(options), "", "true");
 			}
 		}
 		for (Persona persona : SHAPES) {
 			if (name.equals(persona.shape() + STRICT)) {
-				return new RecordedCluster(name, persona.answers(), "", "true");
+				return new RecordedCluster(name, settled(persona.answers()), "", "true");
 			}
 			if (name.equals(persona.shape())) {
 				Map<String, String> usual = new HashMap<>(persona.answers());
-				usual.keySet().removeAll(List.of("rpo", "rto"));
-				return new RecordedCluster(name, usual, "", "true");
+				usual.putAll(Map.of("rpo", "seconds", "rto", "60s"));
+				return new RecordedCluster(name, settled(usual), "", "true");
 			}
 		}
 		throw new IllegalArgumentException("Nothing to record: " + name + ". Valid shapes: "
 				+ SHAPES.stream().map(Persona::shape).collect(Collectors.joining(", ")) + ". Optional suffix: " + STRICT
 				+ ", " + DEFAULTS + " or " + PRESET + "ID" + ". To alter the files, also append one of: -"
 				+ ALTERATIONS.stream().map(Alteration::name).collect(Collectors.joining(", -")));
+	}
+
+	/** A recording must mean the same cluster once the rules suggest other answers. */
+	private static Map<String, String> settled(Map<String, String> answers) {
+		return Answers.of(BOOK.questionnaire(), answers).settled();
 	}
 
 	/** Wraps a command so that it fails if no files change. */

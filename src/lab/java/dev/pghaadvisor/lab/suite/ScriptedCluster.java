@@ -31,7 +31,6 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.PlanChoices;
 import dev.pghaadvisor.plan.shape.Platform;
-import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.rules.RuleBook;
@@ -85,9 +84,6 @@ final class ScriptedCluster implements AutoCloseable {
 				: answers.getOrDefault("platform", Platform.DEBIAN_13.id()));
 		this.platform = Ansible.of(LabOption.ANSIBLE.value(), wanted).hostsFor(wanted);
 		answers.put("platform", this.platform.id());
-		if (request.version() == RequestVersion.TWO) {
-			answers.put(RequestVersion.KEY, RequestVersion.LATEST);
-		}
 		ClusterPlan plan = new Advisor(RuleBook.bundled(), Measurements.of(Map.of()))
 			.consult(answers, request.inventory())
 			.plan();

@@ -5,23 +5,26 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
+import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
+import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.RuleBook;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The answers in an answers.yaml file. If a question was added after the file was
- * written, its answer is filled in to match the running cluster.
+ * The request in a generated answers.yaml or a stored report, completed with what its
+ * release implied. This is the only migration of a request.
  *
- * @param answers the selected option for each question, including filled-in answers
+ * @param stated the option for each question, including the unasked ones
+ * @param inventory the inventory in the API's format
  * @param unasked the answers filled in for newer questions
- * @param built the cluster layout inferred from the release, or empty if the file
- * includes a layout or none can be inferred
  */
-public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked, Map<String, String> built) {
+public record EarlierAnswers(Map<String, String> stated, Map<String, Object> inventory, List<Unasked> unasked) {
 
 	/**
 	 * Answers that match the behaviour of the first release, which didn't ask these
@@ -30,9 +33,9 @@ public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked,
 	private static final Map<String, String> BEFORE = Map.of("encryption", "plain");
 
 	public EarlierAnswers {
-		answers = Collections.unmodifiableMap(new LinkedHashMap<>(answers));
+		stated = Collections.unmodifiableMap(new LinkedHashMap<>(stated));
+		inventory = Collections.unmodifiableMap(new LinkedHashMap<>(inventory));
 		unasked = List.copyOf(unasked);
-		built = Map.copyOf(built);
 	}
 
 	/**
@@ -44,29 +47,30 @@ public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked,
 	 * @param answer the answer's text
 	 */
 	public record Unasked(String id, String question, String option, String answer) {
+	}
 
+	/** The first two releases' files don't record their layout. */
+	public static EarlierAnswers ofFile(RuleBook book, Map<String, String> answers, Map<String, Object> inventory,
+			String rulesVersion) {
+		if (Built.FIELDS.stream().anyMatch(inventory::containsKey)) {
+			return new EarlierAnswers(answers, inventory, List.of());
+		}
+		Released release = Released.of(rulesVersion, answers);
+		Map<String, Object> complete = new LinkedHashMap<>(inventory);
+		if (inventory.get("hosts") instanceof List<?> hosts) {
+			Optional.ofNullable(release.built(options(book.questionnaire(), answers), hosts.size()))
+				.ifPresent((built) -> complete.putAll(built.toMap()));
+		}
+		return completed(release, book.questionnaire(), answers, complete);
 	}
 
 	/**
-	 * Reads the answers from a file.
-	 * @param typed the selected option for each question, as written in the file
-	 * @param inventory the inventory in the API's format
-	 * @param rulesVersion the file's rules version, or null if the file is not from a
-	 * bundle
+	 * @param inventory the report's inventory with its layout
 	 */
-	public static EarlierAnswers ofFile(RuleBook book, Map<String, String> typed, Map<String, ?> inventory,
-			@Nullable String rulesVersion) {
-		Map<String, String> answers = new LinkedHashMap<>(typed);
-		book.questionnaire()
-			.questions()
-			.forEach((question) -> answers.computeIfPresent(question.id(), (id, answer) -> question.meant(answer)));
-		if (rulesVersion == null || Built.FIELDS.stream().anyMatch(inventory::containsKey)) {
-			return new EarlierAnswers(answers, List.of(), Map.of());
-		}
-		Released release = Released.of(rulesVersion, answers);
-		Built built = (inventory.get("hosts") instanceof List<?> hosts)
-				? release.built(options(book.questionnaire(), answers), hosts.size()) : null;
-		return completed(release, book.questionnaire(), answers, (built != null) ? built.toMap() : Map.of());
+	public static EarlierAnswers ofReport(RuleBook book, Map<String, String> answers, Map<String, Object> inventory,
+			String rulesVersion) {
+		return Released.FIRST.has(rulesVersion) ? completed(Released.FIRST, book.questionnaire(), answers, inventory)
+				: new EarlierAnswers(answers, inventory, List.of());
 	}
 
 	/** Fills in defaults, and replaces "not sure" with the option that it stands for. */
@@ -79,14 +83,8 @@ public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked,
 		return options;
 	}
 
-	/** Reads the answers from a stored report, which omits defaults. */
-	public static EarlierAnswers ofReport(RuleBook book, Map<String, String> answers, String rulesVersion) {
-		return Released.FIRST.has(rulesVersion) ? completed(Released.FIRST, book.questionnaire(), answers, Map.of())
-				: new EarlierAnswers(answers, List.of(), Map.of());
-	}
-
 	private static EarlierAnswers completed(Released release, Questionnaire questionnaire, Map<String, String> answers,
-			Map<String, String> built) {
+			Map<String, Object> inventory) {
 		Map<String, String> all = new LinkedHashMap<>(answers);
 		List<Unasked> unasked = new ArrayList<>();
 		for (Question question : questionnaire.questions()) {
@@ -95,7 +93,35 @@ public record EarlierAnswers(Map<String, String> answers, List<Unasked> unasked,
 				unasked.add(new Unasked(question.id(), question.text(), before, question.option(before).label()));
 			}
 		}
-		return new EarlierAnswers(all, unasked, built);
+		return new EarlierAnswers(all, inventory, unasked);
+	}
+
+	/**
+	 * Reads the recorded cluster.
+	 * @throws InvalidAnswersException if an answer is unknown
+	 * @throws InvalidInventoryException if the layout is invalid
+	 */
+	public Intent read(RuleBook book) {
+		Intent intent = Intent.of(Answers.recorded(book.questionnaire(), this.stated), this.inventory);
+		return EarlierStandby.keep(book, EarlierEntryPoint.keep(intent));
+	}
+
+	/**
+	 * States all that {@link #read} implies, for a form. Invalid input stays as it is,
+	 * because the form names its errors.
+	 */
+	public EarlierAnswers spelledOut(RuleBook book) {
+		Map<String, String> answers = book.questionnaire().withoutOpenAnswers(this.stated);
+		Map<String, Object> fields = new LinkedHashMap<>(this.inventory);
+		try {
+			Intent intent = read(book);
+			answers.putAll(intent.answers().unusual());
+			intent.fields().forEach(fields::putIfAbsent);
+		}
+		catch (InvalidAnswersException | InvalidInventoryException ex) {
+			return new EarlierAnswers(answers, this.inventory, this.unasked);
+		}
+		return new EarlierAnswers(answers, fields, this.unasked);
 	}
 
 }

@@ -1,6 +1,6 @@
 /**
- * The only place that knows what earlier releases asked and built. It upgrades their
- * answers and inventories, so that their clusters stay the same.
+ * The only place that knows what earlier releases asked and built. It migrates their
+ * generated files and reports, so that their clusters stay the same.
  */
 @NullMarked
 package dev.pghaadvisor.advice.earlier;

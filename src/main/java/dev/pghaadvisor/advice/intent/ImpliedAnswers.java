@@ -2,7 +2,6 @@ package dev.pghaadvisor.advice.intent;
 
 import java.util.Map;
 
-import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.WitnessBackups;
 import dev.pghaadvisor.plan.shape.ClientAccess;
@@ -27,22 +26,29 @@ public final class ImpliedAnswers {
 	}
 
 	public static Intent addTo(Intent asked) {
-		Intent intent = assumeOneSubnetPerSite(asked);
+		Intent intent = keepRecordedSize(asked);
+		intent = assumeOneSubnetPerSite(intent);
 		intent = useNamedBackupHost(intent);
-		intent = keepWritingIfAsked(intent);
 		return takeThirdHostAsWitness(intent);
+	}
+
+	/** A running lab or internal tool might have been tuned like any other database. */
+	private static Intent keepRecordedSize(Intent intent) {
+		Answers answers = intent.answers();
+		return (!intent.isNew() && answers.isOpen("workload")) ? intent.with(answers.withoutCase("a-lab-is-small"))
+				: intent;
 	}
 
 	/**
 	 * Two sites nearly always have different subnets, which is no reason for proxies
 	 * inside a site.
 	 */
-	public static Intent assumeOneSubnetPerSite(Intent intent) {
+	private static Intent assumeOneSubnetPerSite(Intent intent) {
 		Answers answers = intent.answers();
 		boolean routedSites = answers.is("network", "routed") && answers.is("sites", "two", "distant");
 		boolean needsVirtualIp = !answers.is("hosts", "one", "two") && !answers.is("load-balancer", "existing")
 				&& !answers.is("drivers", "multi-host");
-		if (!routedSites || !needsVirtualIp || hasEntryPoint(intent.fields())
+		if (!routedSites || !needsVirtualIp || !intent.isNew() || hasEntryPoint(intent.fields())
 				|| !answers.questionnaire().offers("network", "same-l2")) {
 			return intent;
 		}
@@ -54,11 +60,11 @@ public final class ImpliedAnswers {
 		boolean balancer = inventory.keySet().stream().anyMatch((field) -> field.matches("probe.*|balancerCidrs"));
 		boolean otherEntry = inventory.containsKey("entry")
 				&& !ClientAccess.KEEPALIVED.id().equals(inventory.get("entry"));
-		return Built.isIn(inventory) || balancer || otherEntry;
+		return balancer || otherEntry;
 	}
 
 	/** A request with a backup host uses it, even where we would suggest a bucket. */
-	public static Intent useNamedBackupHost(Intent intent) {
+	private static Intent useNamedBackupHost(Intent intent) {
 		Answers answers = intent.answers();
 		boolean bucketSuggested = answers.is("backups", "s3")
 				&& answers.answer("backups").source() == AnswerSource.DERIVED;
@@ -70,21 +76,11 @@ public final class ImpliedAnswers {
 		return intent;
 	}
 
-	/** Strict mode would stop the writes that the user wants to continue. */
-	public static Intent keepWritingIfAsked(Intent intent) {
-		Answers answers = intent.answers();
-		if (answers.is("without-standby", "continue")
-				&& answers.answer("without-standby").source() == AnswerSource.GIVEN) {
-			return intent.substituting("replication", "strict", "quorum");
-		}
-		return intent;
-	}
-
 	/**
 	 * With a limit of two hosts, a third one that is entered beside the backup host is
 	 * the witness.
 	 */
-	public static Intent takeThirdHostAsWitness(Intent intent) {
+	private static Intent takeThirdHostAsWitness(Intent intent) {
 		if (!intent.layout().hosts().isEmpty() && WitnessBackups.hasAddress(intent.fields()) && allowsWitness(intent)) {
 			return intent.answering(Map.of("hosts", "two-and-witness"));
 		}
@@ -98,7 +94,7 @@ public final class ImpliedAnswers {
 		boolean lacksVote = answers.is("hosts", "two") && answers.is("etcd", "none");
 		boolean voteSuffices = !answers.is("sites", "two", "distant") && answers.is("host-failures", "one");
 		boolean hostsFit = entered == 0 || entered == Footprint.SIMPLE_2W.hosts();
-		return intent.isOpen() && lacksVote && voteSuffices && hostsFit
+		return intent.isNew() && !intent.isSettled() && lacksVote && voteSuffices && hostsFit
 				&& answers.questionnaire().offers(VOTING_BACKUP_HOST);
 	}
 

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.function.Function;
 
 import dev.pghaadvisor.advice.intent.AskedLayout;
-import dev.pghaadvisor.advice.intent.DesignWish;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Balancer;
@@ -57,13 +56,14 @@ public final class Layouts {
 
 	/** Layouts in the design that the request asks for, or these if it asks for none. */
 	public Layouts asWished() {
-		DesignWish wish = this.asked.wish();
+		Design wish = this.asked.wish();
 		if (wish == null) {
 			return this;
 		}
 		return new Layouts(this.book, this.asked, (answers) -> {
-			Advice advice = adviseIn(wish.design(), answers);
-			return (advice.design() == ruled(answers).design()) ? advice : advice.imposed(wish.because().english());
+			Advice advice = adviseIn(wish, answers);
+			return (advice.design() == ruled(answers).design()) ? advice
+					: advice.imposed(Message.of("chosen.because").english());
 		});
 	}
 

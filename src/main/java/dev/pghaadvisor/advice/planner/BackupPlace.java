@@ -36,7 +36,7 @@ final class BackupPlace {
 		boolean hasVoter = shape.etcdOnDatabaseHosts() && !shape.nodes().onlyEtcd().isEmpty();
 		boolean named = WitnessBackups.named(intent.fields()).filter(shape.nodes().onlyEtcd()::contains).isPresent();
 		if (!answers.is(QUESTION, WITNESS)) {
-			boolean spare = derived && intent.isOpen() && answers.is(QUESTION, HOST) && hasVoter
+			boolean spare = derived && intent.isNew() && answers.is(QUESTION, HOST) && hasVoter
 					&& answers.is("sites", "one", "three") && !WitnessBackups.hasAddress(intent.fields());
 			return (spare || named && (derived || answers.is(QUESTION, HOST))) ? Map.of(QUESTION, WITNESS) : Map.of();
 		}

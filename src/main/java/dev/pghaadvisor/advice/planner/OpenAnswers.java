@@ -11,6 +11,7 @@ import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.layout.Layout;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.WitnessBackups;
+import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
 
 /** The answers that the planner can choose where the user left them open. */
@@ -117,7 +118,7 @@ final class OpenAnswers {
 
 	/** A running cluster keeps its answers, and own rules can lack an option. */
 	private List<Map<String, String>> applicable(List<Map<String, String>> changes, Answers answers) {
-		if (this.intent.layout().running() != null) {
+		if (!this.intent.isNew()) {
 			return List.of();
 		}
 		return changes.stream()
@@ -133,15 +134,19 @@ final class OpenAnswers {
 	Map<String, String> corrections(Layout layout) {
 		Answers answers = layout.advice().answers();
 		Map<String, String> corrections = new HashMap<>(BackupPlace.change(this.intent, layout));
-		if (this.intent.isOpen() && answers.isOpen("read-fallback") && failoverStopsReads(layout)) {
+		if (this.intent.isNew() && answers.isOpen("read-fallback") && failoverStopsReads(layout)) {
 			corrections.put("read-fallback", "leader");
 		}
-		for (Intent.Substitute substitute : this.intent.substitutes()) {
-			if (answers.isOpen(substitute.question()) && answers.is(substitute.question(), substitute.suggested())) {
-				corrections.put(substitute.question(), substitute.instead());
-			}
+		// Strict mode would stop the writes that the user wants to continue.
+		if (answers.isOpen(MODE) && answers.is(MODE, "strict") && wantsToKeepWriting()) {
+			corrections.put(MODE, "quorum");
 		}
 		return corrections;
+	}
+
+	private boolean wantsToKeepWriting() {
+		Answers asked = this.intent.answers();
+		return asked.is(ALONE, "continue") && asked.answer(ALONE).source() == AnswerSource.GIVEN;
 	}
 
 	/** A failover leaves no replica to read from if there is only one. */

@@ -22,7 +22,6 @@ import dev.pghaadvisor.plan.network.InterfaceName;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
@@ -37,8 +36,7 @@ public record PlanBuilder(Intent intent, Layout layout) {
 		try {
 			ClusterPlan plan = Components.plan(this.layout.advice(), shape(), inventory);
 			KeptServer.check(plan);
-			return mirrorsStandby(plan)
-					? Components.plan(this.layout.advice(), shape(), inventory.withMirroredStandby(shape())) : plan;
+			return plan;
 		}
 		catch (BrokenInvariantException ex) {
 			// The tuning never breaks an invariant, but the user's own settings can.
@@ -59,7 +57,19 @@ public record PlanBuilder(Intent intent, Layout layout) {
 					new Words(Message.of("unused-standby"), Message.of("unused-standby." + cause + ".change"),
 							Message.of("unused-standby." + cause))));
 		}
+		if (!this.intent.isNew() && this.intent.isSettled() && lacksSuggestedQuorum(plan)) {
+			notices
+				.add(Finding.notice("replication-is-kept", Finding.Kind.KEPT, Harm.NOTE, Words.of("kept.replication")));
+		}
 		return notices;
+	}
+
+	private boolean lacksSuggestedQuorum(ClusterPlan plan) {
+		Answers answers = this.intent.answers();
+		// A generated answers.yaml states every default, which would hide the suggestion.
+		return answers.is("replication", "by-need") && Answers.of(answers.questionnaire(), answers.unusual())
+			.knowing(Layout.facts(plan.shape().nodes()))
+			.is("replication", "quorum", "strict");
 	}
 
 	/**
@@ -86,20 +96,26 @@ public record PlanBuilder(Intent intent, Layout layout) {
 			fields.put(InventoryFields.HOSTS.id(), hosts.subList(0, hosts.size() - this.layout.unused()));
 			fields.put(InventoryFields.UNUSED_HOSTS.id(), this.layout.unused());
 		}
-		if (this.intent.detectsInterface()) {
-			fields.put(InventoryFields.INTERFACE.id(), InterfaceName.AUTO.value());
-		}
 		Nodes before = this.layout.before();
 		if (before != null) {
 			remember(before, fields);
 		}
-		Inventory inventory = Inventory.parse(shape(), this.intent.suggestsHardware()
-				? Components.hardware(this.layout.advice(), StatedSize.in(fields)).into(fields) : fields);
-		if (this.intent.isCertainlyNew() && balancerOpensConnections()) {
+		return this.intent.isNew() ? withSuggestions(fields)
+				: Inventory.parse(shape(), this.intent.layout().cluster(), fields);
+	}
+
+	/** A running cluster keeps the values that its files were made for. */
+	private Inventory withSuggestions(Map<String, Object> fields) {
+		if (!this.intent.states(InventoryFields.INTERFACE)) {
+			fields.put(InventoryFields.INTERFACE.id(), InterfaceName.AUTO.value());
+		}
+		Inventory inventory = Inventory.parse(shape(),
+				Components.hardware(this.layout.advice(), StatedSize.in(fields)).into(fields));
+		if (balancerOpensConnections()) {
 			inventory = BalancerSubnets.assume(shape(), inventory, fields);
 		}
-		return (this.intent.isOpen() && !this.intent.states(InventoryFields.PROBE_INTERVAL_SECONDS))
-				? Probes.suggest(shape(), inventory) : inventory;
+		return this.intent.states(InventoryFields.PROBE_INTERVAL_SECONDS) ? inventory
+				: Probes.suggest(shape(), inventory);
 	}
 
 	private boolean balancerOpensConnections() {
@@ -122,14 +138,6 @@ public record PlanBuilder(Intent intent, Layout layout) {
 				&& last.get("name") instanceof String name) {
 			fields.put(reporting, name);
 		}
-	}
-
-	private boolean mirrorsStandby(ClusterPlan plan) {
-		Answers answers = plan.advice().answers();
-		return this.intent.mirrorsStandby() && answers.is("second-site", "by-need")
-				&& answers.answer("second-site").source() != AnswerSource.GIVEN
-				&& plan.inventory().get(InventoryFields.STANDBY_HOSTS).isEmpty()
-				&& OtherSite.of(plan).filter((other) -> other.machines().size() != plan.allHosts().size()).isPresent();
 	}
 
 }

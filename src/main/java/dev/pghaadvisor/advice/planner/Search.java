@@ -17,7 +17,6 @@ import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.text.Message;
 
@@ -28,6 +27,8 @@ final class Search {
 
 	private final Answers preferred;
 
+	private final boolean suggestsProbes;
+
 	private final Map<List<Object>, Answers> adjusted = new HashMap<>();
 
 	private final Map<Advice, Optional<Trial>> judged = new IdentityHashMap<>();
@@ -35,6 +36,7 @@ final class Search {
 	Search(Intent intent) {
 		this.open = new OpenAnswers(intent);
 		this.preferred = this.open.preferred();
+		this.suggestsProbes = !intent.isSettled();
 	}
 
 	Answers preferredAnswers() {
@@ -139,8 +141,7 @@ final class Search {
 	 * Judges a layout on example hosts. Returns empty if the other settings rule it out.
 	 */
 	Optional<Trial> judge(Layout layout) {
-		return this.judged.computeIfAbsent(layout.advice(),
-				(advice) -> Trial.of(layout, advice.answers().derive() == Derive.ALL));
+		return this.judged.computeIfAbsent(layout.advice(), (advice) -> Trial.of(layout, this.suggestsProbes));
 	}
 
 }

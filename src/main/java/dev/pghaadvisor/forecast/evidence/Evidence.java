@@ -2,7 +2,6 @@ package dev.pghaadvisor.forecast.evidence;
 
 import java.time.LocalDate;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,6 @@ import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
 
@@ -198,21 +196,6 @@ public record Evidence(String platform, String design, String footprint, String 
 			return new Expected(forecast.best(), forecast.expected(), forecast.worst());
 		}
 
-	}
-
-	/**
-	 * The answers that give the recorded replication mode, whatever the wizard suggests
-	 * today.
-	 */
-	public Map<String, String> answers() {
-		Map<String, String> answers = new HashMap<>(this.options);
-		if (answers.containsKey(Derive.KEY)) {
-			answers.put("replication", !this.timers.quorum() ? "by-need" : this.timers.strict() ? "strict" : "quorum");
-			answers.put("without-standby", this.timers.strict() ? "stop" : "continue");
-			// A recording states its write load unless that is the default.
-			answers.putIfAbsent("write-load", "moderate");
-		}
-		return answers;
 	}
 
 }

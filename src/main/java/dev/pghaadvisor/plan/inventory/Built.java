@@ -17,7 +17,6 @@ import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.yaml.PlainText;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Layout of an existing cluster. The layout is saved in answers.yaml so that later rule
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Built(Nodes nodes, ClientAccess entry) {
 
-	private static final String SIZE = "size";
+	public static final String SIZE = "size";
 
 	private static final String ENTRY = "entry";
 
@@ -49,33 +48,29 @@ public record Built(Nodes nodes, ClientAccess entry) {
 		return new Built(shape.nodes(), shape.entry());
 	}
 
-	/** Returns whether an inventory describes an existing cluster. */
+	/** Only for the readers of a request. Later code asks its {@link AskedCluster}. */
 	public static boolean isIn(Map<String, ?> inventory) {
 		return inventory.containsKey(SIZE);
 	}
 
 	/** The design that the user chose for a new cluster. */
-	public static Optional<Design> chosen(Map<String, ?> inventory) {
-		return isIn(inventory) ? Optional.empty() : Named.find(Design.class, design(inventory));
+	static Optional<Design> chosen(Map<String, ?> inventory) {
+		return Named.find(Design.class, design(inventory));
 	}
 
-	/** Returns whether the inventory asks for a design, or for today's advice. */
-	public static boolean asksForDesign(Map<String, ?> inventory) {
-		return chosen(inventory).isPresent() || design(inventory).equals(RECOMMENDED);
+	/** Returns whether the inventory asks for today's advice. */
+	public static boolean asksForAdvice(Map<String, ?> inventory) {
+		return design(inventory).equals(RECOMMENDED);
 	}
 
 	private static String design(Map<String, ?> inventory) {
 		return (inventory.get(DESIGN) instanceof String text) ? PlainText.of(text).toLowerCase(Locale.ROOT) : "";
 	}
 
-	/**
-	 * Reads the layout from an inventory. Returns null if the inventory has no layout.
+	/*
 	 * @throws InvalidInventoryException if there is no such size or entry point
 	 */
-	public static @Nullable Built read(Map<String, ?> inventory) {
-		if (!isIn(inventory)) {
-			return null;
-		}
+	static Built read(Map<String, ?> inventory) {
 		List<InputError> errors = new ArrayList<>();
 		Optional<Nodes> size = read(Footprint.class, Nodes::parse, SIZE, inventory, errors);
 		Optional<ClientAccess> entry = inventory.containsKey(ENTRY)
@@ -118,7 +113,6 @@ public record Built(Nodes nodes, ClientAccess entry) {
 	public static Map<String, Object> forgotten(Map<String, Object> inventory) {
 		Map<String, Object> fresh = new LinkedHashMap<>(inventory);
 		fresh.keySet().removeAll(FIELDS);
-		fresh.put(DESIGN, RECOMMENDED);
 		if (Named.find(Footprint.class, String.valueOf(inventory.get(SIZE))).isPresent()
 				&& !inventory.containsKey(InventoryFields.FORMER_DESIGN.id())
 				&& inventory.get("hosts") instanceof List<?> hosts) {

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.plan.inventory;
 
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,7 +62,12 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 	 * every error
 	 */
 	public static Inventory parse(Shape shape, Map<String, ?> json) {
-		return InventoryReader.read(shape, json);
+		return parse(shape, AskedCluster.RECOMMENDED, json);
+	}
+
+	/** A recorded cluster keeps a few values that a new one can't have. */
+	public static Inventory parse(Shape shape, AskedCluster cluster, Map<String, ?> json) {
+		return InventoryReader.read(shape, cluster, json);
 	}
 
 	/** The default VRRP router ID, derived from the VIP's last octet. */
@@ -135,21 +139,6 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 				List.of(new DatabaseRole.Grant(database(), DatabaseRole.Right.OWNER)),
 				line.filter(DatabaseRole::maintenance).isPresent(), line.filter(DatabaseRole::createdb).isPresent(),
 				List.of());
-	}
-
-	/**
-	 * Returns a copy with the example standby of earlier releases, unless one of its
-	 * addresses is taken.
-	 */
-	public Inventory withMirroredStandby(Shape shape) {
-		Map<String, Object> fields = new LinkedHashMap<>(toMap());
-		fields.putAll(SecondSite.mirrored(shape));
-		try {
-			return parse(shape, fields);
-		}
-		catch (InvalidInventoryException ex) {
-			return this;
-		}
 	}
 
 	public DatabaseLocale locale() {

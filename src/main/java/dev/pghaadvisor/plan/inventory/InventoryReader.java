@@ -24,6 +24,8 @@ final class InventoryReader {
 
 	private final Shape shape;
 
+	private final AskedCluster cluster;
+
 	/** The prefix for field names in error messages. */
 	private final String prefix;
 
@@ -40,9 +42,10 @@ final class InventoryReader {
 
 	private final HostSubnets subnets;
 
-	private InventoryReader(Shape shape, String prefix, Map<?, ?> json, Map<InventoryField<?>, Object> examples,
-			FieldErrors errors, HostSubnets subnets) {
+	private InventoryReader(Shape shape, AskedCluster cluster, String prefix, Map<?, ?> json,
+			Map<InventoryField<?>, Object> examples, FieldErrors errors, HostSubnets subnets) {
 		this.shape = shape;
+		this.cluster = cluster;
 		this.prefix = prefix;
 		this.json = json;
 		this.examples = examples;
@@ -50,8 +53,8 @@ final class InventoryReader {
 		this.subnets = subnets;
 	}
 
-	static Inventory read(Shape shape, Map<String, ?> json) {
-		InventoryReader reader = new InventoryReader(shape, "",
+	static Inventory read(Shape shape, AskedCluster cluster, Map<String, ?> json) {
+		InventoryReader reader = new InventoryReader(shape, cluster, "",
 				shape.backupsOnWitness() ? WitnessBackups.withoutBackupHost(json) : json, Map.of(), new FieldErrors(),
 				new HostSubnets());
 		reader.rejectUnknown(InventoryFields.ofCluster(), Built.FIELDS);
@@ -60,7 +63,7 @@ final class InventoryReader {
 		// Invalid fields have been reset to their example values, so these checks skip
 		// them.
 		new InventoryChecks(shape, reader.subnets, reader.errors.all()).check(inventory);
-		new AddOnChecks(shape, inventory, Built.isIn(json), reader.errors.all()).check();
+		new AddOnChecks(shape, inventory, cluster.isRecorded(), reader.errors.all()).check();
 		if (reader.errors.all().isEmpty()) {
 			SecondSite.check(shape, inventory, reader.subnets, reader.errors);
 		}
@@ -72,13 +75,14 @@ final class InventoryReader {
 
 	/** The subnets of a valid inventory's hosts, with the prefixes that were typed. */
 	static List<Cidr> hostSubnets(Shape shape, Map<String, ?> json) {
-		InventoryReader reader = new InventoryReader(shape, "", json, Map.of(), new FieldErrors(), new HostSubnets());
+		InventoryReader reader = new InventoryReader(shape, AskedCluster.RECOMMENDED, "", json, Map.of(),
+				new FieldErrors(), new HostSubnets());
 		return reader.subnetsOf(reader.get(InventoryFields.HOSTS));
 	}
 
 	/** Reads the host at the given position. */
 	HostEntry readHost(int index, Map<?, ?> host, HostSlot slot) {
-		InventoryReader reader = new InventoryReader(this.shape, "hosts[" + index + "].", host,
+		InventoryReader reader = new InventoryReader(this.shape, this.cluster, "hosts[" + index + "].", host,
 				HostEntry.example(slot).values(), this.errors, this.subnets);
 		reader.rejectUnknown(InventoryFields.ofHost(), List.of(StatedRoles.FIELD));
 		return new HostEntry(reader.readAll(InventoryFields.ofHost()));
@@ -89,7 +93,8 @@ final class InventoryReader {
 	 * @throws FieldLines.Refusal with the first error
 	 */
 	HostEntry readListedHost(Map<String, Object> host) {
-		InventoryReader reader = new InventoryReader(this.shape, "", host, Map.of(), new FieldErrors(), this.subnets);
+		InventoryReader reader = new InventoryReader(this.shape, this.cluster, "", host, Map.of(), new FieldErrors(),
+				this.subnets);
 		HostEntry entry = new HostEntry(reader.readAll(InventoryFields.ofHost()));
 		if (!reader.errors.all().isEmpty()) {
 			InputError error = reader.errors.all().get(0);
@@ -167,7 +172,7 @@ final class InventoryReader {
 
 	/** Returns whether the inventory describes a running cluster. */
 	boolean isBuilt() {
-		return this.json.containsKey("size");
+		return this.cluster.isRecorded();
 	}
 
 	FieldErrors errors() {

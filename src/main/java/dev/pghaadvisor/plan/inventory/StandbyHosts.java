@@ -111,6 +111,14 @@ public final class StandbyHosts {
 			.orElse(List.of());
 	}
 
+	/**
+	 * The fields of an example site with a counterpart for every host, including the
+	 * backup host.
+	 */
+	public static Map<String, Object> mirrored(Shape shape) {
+		return SecondSite.mirrored(shape);
+	}
+
 	private static HostEntry host(InventoryReader reader, String line) {
 		Map<String, Object> json = new HashMap<>(fields(line));
 		HostEntry host = reader.readListedHost(json);

@@ -39,10 +39,10 @@ public final class StatedSize {
 	}
 
 	/** A running cluster keeps the answer that its files were tuned for. */
-	public static Answers answering(Answers answers, Map<String, ?> inventory) {
+	public static Answers answering(Answers answers, AskedCluster cluster, Optional<Integer> size) {
 		String question = DatabaseSize.CHOICE.id();
-		return in(inventory).map((gigabytes) -> DatabaseSize.holding(gigabytes).id())
-			.filter((option) -> !Built.isIn(inventory) && answers.questionnaire().offers(question, option))
+		return size.map((gigabytes) -> DatabaseSize.holding(gigabytes).id())
+			.filter((option) -> !cluster.isRecorded() && answers.questionnaire().offers(question, option))
 			.map((option) -> answers.adjusted(Map.of(question, option)))
 			.orElse(answers);
 	}

@@ -12,12 +12,4 @@ public record Difference(String what, String then, String now) {
 	/** Placeholder for a missing value. */
 	static final String ABSENT = "-";
 
-	boolean isAdded() {
-		return this.then.equals(ABSENT);
-	}
-
-	boolean isGone() {
-		return this.now.equals(ABSENT);
-	}
-
 }

@@ -95,7 +95,7 @@ public final class Decisions {
 			verdicts.add(
 					new Decision.Verdict(one.question(), Message.of("requirement." + one.question()), one.status().id(),
 							reason, remedy.orElse(null), remedy.map((way) -> fix(way, recommendation)).orElse(null),
-							need, !one.scored(), ifStated.id(), Message.of("status." + ifStated.id())));
+							need, !one.scored(), null, Message.of("status." + ifStated.id())));
 		}
 		return verdicts;
 	}

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.report.view;
 
 import java.util.List;
-import java.util.Objects;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonProperty.Access;
@@ -63,18 +62,12 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	 * @param fix the answers that the remedy leads up to
 	 * @param need the answer that asks for it
 	 * @param consequence whether this is a default that the other answers rule out
-	 * @param ifStated the status if the user had stated the answer
+	 * @param ifStated the status that older reports would have had for a stated answer
 	 * @param label the status in words
 	 */
 	public record Verdict(String question, Message title, String status, Message reason, @Nullable Remedy remedy,
 			ReportView.@Nullable Fix fix, @Nullable Said need, boolean consequence, @Nullable String ifStated,
 			Message label) {
-
-		private Verdict withReleasedStatus() {
-			String released = scored() ? this.status : Objects.requireNonNullElse(this.ifStated, this.status);
-			return new Verdict(this.question, this.title, released, this.reason, this.remedy, this.fix, this.need,
-					this.consequence, this.ifStated, this.label);
-		}
 
 		public boolean met() {
 			return this.status.equals("met");
@@ -108,12 +101,6 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	public String score() {
 		return (this.ownScore != null) ? this.ownScore
 				: Messages.text("decision.score", this.requirements.size() - unmet().size(), this.requirements.size());
-	}
-
-	Decision withReleasedStatuses() {
-		return new Decision(this.requirements.stream().map(Verdict::withReleasedStatus).toList(), this.order,
-				this.migration, this.gains, this.other, this.sizing, this.fewerHosts, this.splitBrain, this.haproxy,
-				this.layers, this.limits, this.ownScore);
 	}
 
 	public List<Verdict> unmet() {

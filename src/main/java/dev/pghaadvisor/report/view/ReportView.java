@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param headline the recommendation in a few words
  * @param summary a short explanation of the recommendation
  * @param why the strongest reason. Empty if the advice is blocked
- * @param margin how narrowly the design won. Empty if the advice is blocked
+ * @param margin how narrowly the design won. Only older reports have it
  * @param advised the rules' advice if the entered hosts or a running cluster overrode it,
  * otherwise empty
  * @param tiles results with their targets, missed targets first. Empty if the advice is
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param sheet the cover page
  * @param answers every question with its answer
  * @param reasons the deciding rules, with the answers that triggered them
- * @param nearMisses rules that would have fired with one more matching answer
+ * @param nearMisses rules that almost fired. Only older reports have them
  * @param changes the smallest changes to answers that alter the recommendation
  * @param warnings risks that remain, most serious first
  * @param blockers the reasons that no design is suitable. Empty unless the advice is
@@ -50,9 +50,9 @@ import org.jspecify.annotations.Nullable;
  * @param ports the connections that the firewall must allow
  * @param settings the chosen settings, each with its reason
  * @param availability the yearly downtime budget
- * @param steps the next steps in English, which API clients read
+ * @param steps the next steps in English, for the Markdown report
  * @param missing the reason why no bundle is available, or empty if there is a bundle
- * @param topology the cluster diagram as SVG, or empty if the advice is blocked
+ * @param topology the cluster diagram as SVG. Only older reports have it
  * @param rulesVersion hash of the rule files
  * @param generatorVersion the advisor's version
  * @param alternatives options to consider before building the cluster
@@ -100,17 +100,6 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 
 	public static Message ofRule(String rule, String field, String english) {
 		return new Message("rule." + rule + "." + field, List.of(), english);
-	}
-
-	/** For programs that only know the statuses met, missed and not-covered. */
-	public ReportView withReleasedStatuses() {
-		return new ReportView(this.schema, this.design, this.headline, this.summary, this.why, this.margin,
-				this.advised, this.tiles, this.cluster, this.sheet, this.answers, this.reasons, this.nearMisses,
-				this.changes, this.warnings, this.blockers, this.sides, this.sizes, this.rebuild, this.machines,
-				this.ports, this.settings, this.availability, this.steps, this.missing, this.topology,
-				this.rulesVersion, this.generatorVersion, this.alternatives, this.comparison, this.facts,
-				this.decision.withReleasedStatuses(), this.clusterChange, this.replay, this.clientSettings,
-				this.opening, this.designReasons, this.drawing, this.recovery);
 	}
 
 	/** Formats answers as a query string. Ids need no escaping. */

@@ -13,7 +13,6 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.BundleKind;
-import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.change.Changes;
 import dev.pghaadvisor.report.change.Installed;
@@ -164,16 +163,12 @@ class ApiController {
 		return Optional.ofNullable(recommendation.plan()).orElseThrow(() -> new NoBundleException(recommendation));
 	}
 
-	@Parameter(name = RequestVersion.KEY, in = ParameterIn.QUERY,
-			description = "With 2, a default that the answers rule out has the status consequence.",
-			schema = @Schema(type = "integer", example = RequestVersion.LATEST))
 	@GetMapping("/reports/{token}")
 	StoredDocument report(@PathVariable String token, HttpServletRequest request) {
-		RequestVersion version = ApiRequest.version(request);
+		ApiRequest.checkVersion(request);
 		StoredReport report = FoundReport.of(this.reports.find(token));
 		return new StoredDocument(report.token(), this.properties.link("/r/" + report.token()), report.created(),
-				report.rulesVersion(), report.generatorVersion(), report.answers(), report.inventory(),
-				(version == RequestVersion.TWO) ? report.view() : report.view().withReleasedStatuses());
+				report.rulesVersion(), report.generatorVersion(), report.answers(), report.inventory(), report.view());
 	}
 
 	@ApiResponse(responseCode = "204")

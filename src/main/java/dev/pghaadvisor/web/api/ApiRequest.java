@@ -12,10 +12,10 @@ import java.util.Optional;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Named;
-import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.request.RequestVersion;
 import dev.pghaadvisor.web.server.FilesParameter;
 import dev.pghaadvisor.yaml.FileText;
 import dev.pghaadvisor.yaml.YamlReader;
@@ -69,22 +69,17 @@ final class ApiRequest {
 	 */
 	static ClusterRequest read(HttpServletRequest request) throws IOException {
 		byte[] bytes = body(request);
-		return withVersionOf(request, isYaml(request) ? yaml(bytes, "") : json(tree(bytes)));
+		checkVersion(request);
+		return isYaml(request) ? yaml(bytes, "") : json(tree(bytes));
 	}
 
 	/**
-	 * Reads the URL's version.
-	 * @throws BadRequestException if that version doesn't exist
+	 * @throws BadRequestException if the URL's version doesn't exist
 	 */
-	static RequestVersion version(HttpServletRequest request) {
-		return RequestVersion.parse(request.getParameter(RequestVersion.KEY))
-			.orElseThrow(
-					() -> new BadRequestException("The URL has an unknown version.", List.of(RequestVersion.UNKNOWN)));
-	}
-
-	private static ClusterRequest withVersionOf(HttpServletRequest request, ClusterRequest body) {
-		RequestVersion inUrl = version(request);
-		return (inUrl == RequestVersion.UNSTATED) ? body : body.in(inUrl);
+	static void checkVersion(HttpServletRequest request) {
+		if (!RequestVersion.isValid(request.getParameter(RequestVersion.KEY))) {
+			throw new BadRequestException("The URL has an unknown version.", List.of(RequestVersion.UNKNOWN));
+		}
 	}
 
 	private static boolean isYaml(HttpServletRequest request) {
@@ -97,6 +92,7 @@ final class ApiRequest {
 	 */
 	static List<ClusterRequest> readPair(HttpServletRequest request) throws IOException {
 		byte[] bytes = body(request);
+		checkVersion(request);
 		JsonNode root = isYaml(request) ? yamlTree(bytes) : tree(bytes);
 		List<String> sides = List.of("old", "new");
 		if (root.size() != sides.size() || !sides.stream().allMatch(root::has)) {
@@ -107,7 +103,6 @@ final class ApiRequest {
 			.map((side) -> root.path(side).isString()
 					? yaml(root.path(side).asString().getBytes(StandardCharsets.UTF_8), "")
 					: isYaml(request) ? yaml(bytes, "/" + side) : json(root.path(side)))
-			.map((body) -> withVersionOf(request, body))
 			.toList();
 	}
 
@@ -168,9 +163,8 @@ final class ApiRequest {
 		if (files.isEmpty()) {
 			errors.add(FilesParameter.INVALID);
 		}
-		Optional<RequestVersion> version = RequestVersion
-			.parse(root.hasNonNull(RequestVersion.KEY) ? root.path(RequestVersion.KEY).asString("") : null);
-		if (version.isEmpty()) {
+		if (root.hasNonNull(RequestVersion.KEY)
+				&& !RequestVersion.isValid(root.path(RequestVersion.KEY).asString(""))) {
 			errors.add(RequestVersion.UNKNOWN);
 		}
 		Map<String, String> answers = answers(root.path("answers"), errors);
@@ -179,8 +173,7 @@ final class ApiRequest {
 			throw new BadRequestException("The request doesn't match the documented format.",
 					errors.stream().limit(MAX_ERRORS).toList());
 		}
-		return new ClusterRequest(answers, inventory, root.path(RULES_VERSION).stringValue(null), files.orElseThrow(),
-				version.orElseThrow());
+		return new ClusterRequest(answers, inventory, root.path(RULES_VERSION).stringValue(null), files.orElseThrow());
 	}
 
 	private static Map<String, String> answers(JsonNode node, List<InputError> errors) {

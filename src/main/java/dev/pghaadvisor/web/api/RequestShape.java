@@ -16,18 +16,16 @@ import io.swagger.v3.oas.annotations.parameters.RequestBody;
  * Describes the request body for the OpenAPI document. {@link ApiRequest} parses bodies
  * itself so that it can report every invalid field.
  *
- * @param answers option ids by question id. Omitted questions use their defaults
+ * @param answers option ids by question id. Omitted questions get the wizard's
+ * suggestions
  * @param inventory the inventory. Omitted fields keep their default or example values
  * @param rulesVersion the rules version from an answers.yaml file
  */
 @Schema(name = "Request")
-record RequestShape(@Schema(
-		description = "With 2, the request means what the wizard means. Without a version, it keeps the meaning that it had in earlier releases. It also works as a URL parameter.",
-		example = "2") Integer version,
+record RequestShape(@Schema(description = "Optional. The only version is 2.", example = "2") Integer version,
 
 		@Schema(description = "Maps each question id to an option id or not-sure (see /api/v1/questionnaire). Omitted "
-				+ "questions get the wizard's suggestions in version 2. Without a version, they use fixed defaults, "
-				+ "unless you add derive: all.", example = EXAMPLE_ANSWERS) Map<String, String> answers,
+				+ "questions get the wizard's suggestions.", example = EXAMPLE_ANSWERS) Map<String, String> answers,
 		@Schema(description = "Missing fields use their defaults. If you omit the hosts, example names and addresses are used.") InventoryShape inventory,
 		@Schema(description = "The value from a bundle's answers.yaml. If set, unanswered questions keep the behaviour of "
 				+ "the release that wrote the file.", example = "ee46639e30328091") String rulesVersion) {
@@ -51,15 +49,11 @@ record RequestShape(@Schema(
 	/** Marks an operation that accepts this body. */
 	@Target(ElementType.METHOD)
 	@Retention(RetentionPolicy.RUNTIME)
-	@Operation(
-			requestBody = @RequestBody(required = true,
-					content = {
-							@Content(mediaType = "application/json",
-									schema = @Schema(implementation = RequestShape.class),
-									examples = @ExampleObject("{\"version\": 2, \"answers\": " + EXAMPLE_ANSWERS
-											+ "}")),
-							@Content(mediaType = "application/yaml",
-									schema = @Schema(implementation = RequestShape.class)) }))
+	@Operation(requestBody = @RequestBody(required = true,
+			content = {
+					@Content(mediaType = "application/json", schema = @Schema(implementation = RequestShape.class),
+							examples = @ExampleObject("{\"answers\": " + EXAMPLE_ANSWERS + "}")),
+					@Content(mediaType = "application/yaml", schema = @Schema(implementation = RequestShape.class)) }))
 	@interface Taken {
 
 	}

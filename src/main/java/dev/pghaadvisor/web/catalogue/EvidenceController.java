@@ -88,7 +88,8 @@ class EvidenceController {
 		static EvidenceSection of(Map.Entry<String, Evidence> file, Advisor advisor) {
 			return new EvidenceSection(EvidenceTable.of(file.getKey(), file.getValue()),
 					file.getValue().asShipped() && advisor.withEarlierFiles(file.getValue()),
-					GivenAnswers.link("/advice", file.getValue().options()), file.getValue().recorded());
+					GivenAnswers.link("/advice", advisor.questionnaire().withoutOpenAnswers(file.getValue().options())),
+					file.getValue().recorded());
 		}
 
 	}

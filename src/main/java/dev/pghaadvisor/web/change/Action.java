@@ -25,7 +25,6 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.Answer;
 import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.rules.Design;
@@ -71,9 +70,7 @@ enum Action implements Named {
 	 */
 	static List<Answer> suggestions(ClusterPlan plan) {
 		Answers own = plan.advice().answers();
-		Map<String, String> open = own.settled();
-		open.put(Derive.KEY, Derive.ALL.id());
-		return Answers.of(own.questionnaire(), open)
+		return Answers.of(own.questionnaire(), own.unusual())
 			.knowing(Map.of("hosts", HostsAvailable.holding(plan.shape().nodes().databases()).id()))
 			.all()
 			.stream()
@@ -105,7 +102,7 @@ enum Action implements Named {
 				return PendingChange.request(typed.apply("edited"));
 			}
 		}
-		return new ClusterRequest(answers, inventory, null);
+		return new ClusterRequest(answers, inventory, plan.advice().rulesVersion());
 	}
 
 	private static List<Map<String, Object>> hosts(ClusterPlan plan) {

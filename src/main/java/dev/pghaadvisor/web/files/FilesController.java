@@ -2,19 +2,22 @@ package dev.pghaadvisor.web.files;
 
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
+import dev.pghaadvisor.request.RequestVersion;
 import dev.pghaadvisor.review.FactsCode;
 import dev.pghaadvisor.web.input.AssumptionForm;
+import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.server.ErrorPages;
@@ -41,7 +44,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 class FilesController {
 
 	/** Parameters that pages add to file links. */
-	private static final Set<String> BESIDE_ANSWERS = Set.of(FilesPage.BESIDE, FilesPage.SINCE, FilesParameter.NAME);
+	private static final Set<String> BESIDE_ANSWERS = Set.of(FilesPage.BESIDE, FilesParameter.NAME);
 
 	private final Advisor advisor;
 
@@ -70,10 +73,10 @@ class FilesController {
 		Map<String, String> all = new LinkedHashMap<>(query.toSingleValueMap());
 		all.remove(FilesPage.BESIDE);
 		all.remove(FilesParameter.NAME);
-		String since = all.remove(FilesPage.SINCE);
 		String back = GivenAnswers.link("/advice", all);
 		GivenAnswers given = given(query);
-		Recommendation recommendation = AssumptionForm.applied(this.advisor, consult(given), query);
+		Draft draft = this.drafts.ofLink(given, query);
+		Recommendation recommendation = draft.recommendation();
 		if (!given.replaced().isEmpty() || !recommendation.hasBundle()) {
 			return "redirect:" + back;
 		}
@@ -84,23 +87,11 @@ class FilesController {
 		if (kind == BundleKind.CONFIGS) {
 			ofFile.put(FilesParameter.NAME, kind.id());
 		}
-		String unmarked = GivenAnswers.link("", ofFile);
-		if (since != null) {
-			ofFile.put(FilesPage.SINCE, since);
-		}
 		String page = FilesPage.show(this.downloads.files(this.downloads.inZip(recommendation, kind)), path,
-				query.getFirst(FilesPage.BESIDE), (since != null) ? earlier(since) : null,
-				new FileLinks("/advice/files/", "/advice/raw/", GivenAnswers.link("", ofFile), unmarked), model);
-		FilesPage.addDraft(this.drafts.ofLink(given, query), all, kind, model);
+				query.getFirst(FilesPage.BESIDE),
+				new FileLinks("/advice/files/", "/advice/raw/", GivenAnswers.link("", ofFile)), model);
+		FilesPage.addDraft(draft, all, kind, model);
 		return page;
-	}
-
-	/**
-	 * Generates the baseline files for the comparison. Invalid answers fall back to their
-	 * defaults.
-	 */
-	private Map<String, byte[]> earlier(String answers) {
-		return this.downloads.files(consult(GivenAnswers.ofAddress(this.advisor.questionnaire(), "?" + answers)));
 	}
 
 	@GetMapping("/advice/raw/{*path}")
@@ -120,18 +111,14 @@ class FilesController {
 	private Recommendation recommendation(MultiValueMap<String, String> query) {
 		Map<String, String> answers = new LinkedHashMap<>(query.toSingleValueMap());
 		answers.keySet().removeIf(FilesController::isBesideAnswers);
-		Map<String, String> built = new LinkedHashMap<>();
-		if (Built.isIn(answers) || Built.asksForDesign(answers)) {
-			Built.FIELDS.stream()
-				.filter(answers::containsKey)
-				.forEach((field) -> built.put(field, answers.remove(field)));
+		if (!this.advisor.questionnaire().asks(RequestVersion.KEY)
+				&& !RequestVersion.isValid(answers.remove(RequestVersion.KEY))) {
+			throw new InvalidAnswersException(List.of(RequestVersion.UNKNOWN));
 		}
+		Map<String, String> built = new LinkedHashMap<>(AskedCluster.read(answers).toMap());
+		answers.keySet().removeAll(built.keySet());
 		Optional.ofNullable(answers.remove(StatedSize.FIELD)).ifPresent((size) -> built.put(StatedSize.FIELD, size));
 		return AssumptionForm.applied(this.advisor, this.advisor.consult(answers, built), query);
-	}
-
-	private Recommendation consult(GivenAnswers given) {
-		return this.advisor.consult(given.asked(), given.built());
 	}
 
 	@ExceptionHandler

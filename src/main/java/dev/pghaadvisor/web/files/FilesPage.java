@@ -26,9 +26,6 @@ public final class FilesPage {
 	/** The parameter that specifies the host to compare with. */
 	public static final String BESIDE = "beside";
 
-	/** The parameter that contains the answers to compare with, as a query string. */
-	public static final String SINCE = "since";
-
 	static final String ROUTE = "/advice/files";
 
 	private static final String README = "README.md";
@@ -50,13 +47,11 @@ public final class FilesPage {
 	 * @param path the file path, with an optional leading slash. Defaults to the first
 	 * config
 	 * @param beside the host whose copy of the file is used for comparison, if any
-	 * @param earlier the files to compare with, generated from different answers
-	 * (optional)
 	 * @return the name of the template
 	 * @throws ResponseStatusException if there is no such file
 	 */
 	public static String show(SortedMap<String, byte[]> files, @Nullable String path, @Nullable String beside,
-			@Nullable Map<String, byte[]> earlier, FileLinks links, Model model) {
+			FileLinks links, Model model) {
 		String shown = (path != null && path.length() > 1) ? path.replaceFirst("^/", "")
 				: FileTree.configs(files, "").stream().map(FileTree.Config::path).findFirst().orElse(README);
 		byte[] bytes = files.get(shown);
@@ -68,20 +63,18 @@ public final class FilesPage {
 			.map((other) -> new Elsewhere(FileTree.host(other), other, FileTree.same(files, shown, other)))
 			.toList();
 		String text = text(bytes);
-		String other = (earlier != null) ? text(earlier.getOrDefault(shown, new byte[0]))
-				: elsewhere.stream()
-					.filter((one) -> one.host().equals(beside))
-					.findFirst()
-					.map((one) -> text(files.getOrDefault(one.path(), bytes)))
-					.orElse(text);
+		String other = elsewhere.stream()
+			.filter((one) -> one.host().equals(beside))
+			.findFirst()
+			.map((one) -> text(files.getOrDefault(one.path(), bytes)))
+			.orElse(text);
 		model.addAttribute("tree", FileTree.of(files, shown));
 		model.addAttribute("configs", FileTree.configs(files, shown));
 		model.addAttribute("path", shown);
 		model.addAttribute("name", FileTree.name(shown));
 		model.addAttribute("host", FileTree.host(shown));
 		model.addAttribute("elsewhere", elsewhere);
-		model.addAttribute("beside", (text.equals(other) || earlier != null) ? "" : beside);
-		model.addAttribute("since", earlier != null);
+		model.addAttribute("beside", text.equals(other) ? "" : beside);
 		// Differences are highlighted line by line, so comparisons show the Markdown
 		// source.
 		if (shown.endsWith(".md") && text.equals(other)) {

@@ -43,7 +43,7 @@ final class MarkdownPage {
 				unlink(link);
 			}
 			else if (paths.contains(path)) {
-				link.setDestination(links.unmarked(path) + link.getDestination().substring(path.length()));
+				link.setDestination(links.page(path) + link.getDestination().substring(path.length()));
 			}
 		});
 	}

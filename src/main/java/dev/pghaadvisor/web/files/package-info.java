@@ -2,7 +2,7 @@
  * Shows generated files with their explanations, both in previews and in stored reports.
  */
 @ApplicationModule(allowedDependencies = { "text", "component", "review", "questionnaire", "rules", "plan", "forecast",
-		"advice", "bundle", "report", "web.server", "web.input" })
+		"advice", "bundle", "request", "report", "web.server", "web.input" })
 @NullMarked
 package dev.pghaadvisor.web.files;
 

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.questionnaire.Typed;
@@ -39,9 +38,8 @@ public record CarriedOver(String name, String label, String value, boolean answe
 	 * user's.
 	 */
 	public static String names(Questionnaire questionnaire, Collection<String> entered) {
-		Answers wizard = Answers.of(questionnaire, Derive.wizardDefaults(questionnaire));
 		return Stream
-			.concat(questionnaire.prompts().stream().map(Prompt::question).filter(wizard::derives),
+			.concat(questionnaire.prompts().stream().map(Prompt::question).filter(questionnaire::suggests),
 					DERIVED.stream().map(InventoryField::id))
 			.filter((name) -> !entered.contains(name))
 			.collect(Collectors.joining(" "));
@@ -70,7 +68,6 @@ public record CarriedOver(String name, String label, String value, boolean answe
 		String names = form.getFirst(AGAIN);
 		if (names != null) {
 			Typed.list(names).forEach(typed::remove);
-			typed.set(Derive.KEY, Derive.ALL.id());
 		}
 		return typed;
 	}

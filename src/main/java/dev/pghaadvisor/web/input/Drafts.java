@@ -19,7 +19,6 @@ import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.network.EtcdEndpoint;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.questionnaire.InputError;
-import dev.pghaadvisor.questionnaire.RequestVersion;
 import dev.pghaadvisor.text.Messages;
 
 import org.springframework.stereotype.Component;
@@ -44,7 +43,7 @@ public class Drafts {
 
 	private final Advisor advisor;
 
-	Drafts(Advisor advisor) {
+	public Drafts(Advisor advisor) {
 		this.advisor = advisor;
 	}
 
@@ -53,20 +52,17 @@ public class Drafts {
 	}
 
 	public Draft ofLink(GivenAnswers given, MultiValueMap<String, String> query) {
-		GivenAnswers latest = given.inLatestVersion();
-		return draft(latest, HostTable.of(new LinkedMultiValueMap<>()), query,
-				this.advisor.consult(latest.onPage(), latest.built()), List.of());
+		return draft(given, HostTable.of(new LinkedMultiValueMap<>()), query, consult(given), List.of());
+	}
+
+	/** The recommendation with example hosts. */
+	private Recommendation consult(GivenAnswers given) {
+		return this.advisor.consult(given.answers().given(), given.built());
 	}
 
 	public Draft ofForm(MultiValueMap<String, String> form) {
 		MultiValueMap<String, String> typed = CarriedOver.derivedAgain(withOtherAnswers(form));
-		GivenAnswers given = GivenAnswers.among(this.advisor.questionnaire(), typed);
-		boolean asksAnew = form.containsKey(INSTEAD) || !TypedInventory.json(typed).containsKey("hosts");
-		return ofForm(asksAnew ? given.inLatestVersion() : given, typed);
-	}
-
-	public Draft ofForm(GivenAnswers given, MultiValueMap<String, String> typed) {
-		return read(given, given.onPage(), typed);
+		return ofForm(GivenAnswers.among(this.advisor.questionnaire(), typed), typed);
 	}
 
 	/** The draft that the page showed, if the user clicked one of its offers. */
@@ -84,16 +80,7 @@ public class Drafts {
 		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>(form);
 		typed.remove(StatedSize.FIELD);
 		typed.setAll(other.built());
-		return ofForm(form.containsKey(RequestVersion.KEY) ? other.inLatestVersion() : other, typed);
-	}
-
-	/**
-	 * Programs also post reports. They keep the released hardware, unless they send
-	 * derive as the pages do.
-	 */
-	public Draft toStore(MultiValueMap<String, String> typed) {
-		GivenAnswers given = GivenAnswers.among(this.advisor.questionnaire(), typed);
-		return read(given, given.asked(), typed);
+		return ofForm(other, typed);
 	}
 
 	/**
@@ -113,7 +100,7 @@ public class Drafts {
 		// These settings can change a verdict, and the store drops the private ones.
 		blanked.remove(InventoryFields.POSTGRESQL_SETTINGS.id());
 		typed.setAll(blanked);
-		return read(draft.given(), draft.given().asked(), typed);
+		return ofForm(draft.given(), typed);
 	}
 
 	private MultiValueMap<String, String> withOtherAnswers(MultiValueMap<String, String> form) {
@@ -121,7 +108,6 @@ public class Drafts {
 		Optional.ofNullable(form.getFirst(INSTEAD)).flatMap(GivenAnswers::parameters).ifPresent((other) -> {
 			typed.clear();
 			typed.setAll(TypedInventory.kept(form));
-			typed.set(Built.DESIGN, Built.RECOMMENDED);
 			typed.putAll(other);
 		});
 		if (typed.remove(WITHOUT_BACKUPS) != null) {
@@ -130,26 +116,25 @@ public class Drafts {
 		return typed;
 	}
 
-	private Draft read(GivenAnswers given, Map<String, String> answers, MultiValueMap<String, String> typed) {
-		HostTable table = HostTable.of(typed, (hosts) -> {
+	public Draft ofForm(GivenAnswers given, MultiValueMap<String, String> typed) {
+		HostTable table = HostTable.of(typed, given.cluster(), (hosts) -> {
 			Map<String, Object> inventory = new LinkedHashMap<>(given.built());
-			inventory.computeIfAbsent(Built.DESIGN, typed::getFirst);
 			inventory.putAll(hosts);
-			return this.advisor.evaluate(given.onPage(), inventory).plan();
+			return this.advisor.evaluate(given.answers().given(), inventory).plan();
 		});
 		List<InputError> errors = new ArrayList<>(TypedCoverPage.errors(typed));
 		errors.addAll(table.gaps());
 		Recommendation recommendation;
 		try {
-			recommendation = consult(answers, table);
+			recommendation = consult(given, table);
 		}
 		catch (InvalidInventoryException ex) {
 			errors.addAll(ex.errors());
 			recommendation = withExamples(given, table);
 		}
 		// Only a form that asked the question must answer it.
-		if (typed.containsKey(KeptChoice.SHOWN) && canKeepServer(recommendation) && table.sheet() != null
-				&& new KeptChoice(table.sheet()).isMissing()) {
+		if (typed.containsKey(KeptChoice.SHOWN) && !given.running() && canKeepServer(recommendation)
+				&& table.sheet() != null && new KeptChoice(table.sheet()).isMissing()) {
 			errors.add(new InputError(KeptChoice.FIELD, Messages.text("field.kept-host.missing"), List.of()));
 		}
 		table.questions().forEach((asked) -> errors.removeIf((error) -> error.field().equals(asked.field())));
@@ -160,12 +145,13 @@ public class Drafts {
 	/**
 	 * The form keeps a VIP that a new cluster doesn't use, but the files don't get it.
 	 */
-	private Recommendation consult(Map<String, String> answers, HostTable table) {
+	private Recommendation consult(GivenAnswers given, HostTable table) {
+		Map<String, String> answers = given.answers().given();
 		Map<String, Object> inventory = TypedInventory.json(table.fields());
 		Recommendation recommendation = this.advisor.consult(answers, inventory);
 		ClusterPlan plan = recommendation.plan();
 		if (plan == null || plan.shape().entry() == ClientAccess.KEEPALIVED || table.sheet() == null
-				|| Built.isIn(inventory)) {
+				|| given.running()) {
 			return recommendation;
 		}
 		Map<String, Object> used = new LinkedHashMap<>(inventory);
@@ -191,25 +177,24 @@ public class Drafts {
 			inventory.put(InventoryFields.ETCD_ENDPOINTS.id(),
 					EtcdEndpoint.EXAMPLES.stream().map(Object::toString).toList());
 		}
-		StatedSize.in(given.built()).ifPresent((size) -> inventory.put(StatedSize.FIELD, size));
+		given.gigabytes().ifPresent((size) -> inventory.put(StatedSize.FIELD, size));
 		if (table.sheet() != null && !table.sheet().second().rows().isEmpty()) {
 			inventory.putAll(table.sheet().exampleStandby());
 		}
 		try {
-			Recommendation examples = this.advisor.consult(given.onPage(), inventory);
+			Recommendation examples = this.advisor.consult(given.answers().given(), inventory);
 			if (table.sheet() != null && canKeepServer(examples)) {
 				for (KeptChoice.Option host : new KeptChoice(table.sheet()).options()) {
 					if (host.chosen()) {
 						inventory.put(KeptChoice.FIELD, table.sheet().first().hostName(host.row()));
-						return this.advisor.consult(given.onPage(), inventory);
+						return this.advisor.consult(given.answers().given(), inventory);
 					}
 				}
 			}
 			return examples;
 		}
 		catch (InvalidInventoryException ex) {
-			return this.advisor.consult(given.onPage(),
-					GivenAnswers.among(this.advisor.questionnaire(), typed).built());
+			return consult(given);
 		}
 	}
 

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.request.Printable;
@@ -33,10 +32,8 @@ public record KeptChoice(HostSheet sheet) {
 			.toList();
 	}
 
-	/** A loaded cluster without a kept server has already answered. */
 	public boolean none() {
-		return this.sheet.text(FIELD).isBlank()
-				&& (this.sheet.typed().containsKey(FIELD) || Built.isIn(this.sheet.typed()));
+		return this.sheet.text(FIELD).isBlank() && this.sheet.typed().containsKey(FIELD);
 	}
 
 	public String names() {
@@ -86,7 +83,7 @@ public record KeptChoice(HostSheet sheet) {
 	HostSheet amongFirst(int databases) {
 		SiteRows site = this.sheet.first();
 		int from = this.sheet.typed().containsKey(SHOWN) ? shownRow() : chosenRow();
-		if (from < databases || from >= site.rows().size() || !site.isSuggested() || Built.isIn(this.sheet.typed())) {
+		if (from < databases || from >= site.rows().size() || !site.isSuggested()) {
 			return this.sheet;
 		}
 		int to = databases - 1;

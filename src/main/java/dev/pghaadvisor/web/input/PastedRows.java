@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StandbyHosts;
 import dev.pghaadvisor.plan.shape.ClientAccess;
@@ -35,12 +34,15 @@ final class PastedRows {
 
 	private final MultiValueMap<String, String> typed;
 
+	private final boolean running;
+
 	private final List<String> notes;
 
 	private final List<InputError> questions = new ArrayList<>();
 
 	/** The typed fields also receive the backup host and the virtual IP. */
-	PastedRows(PastedHosts pasted, ClusterPlan usual, MultiValueMap<String, String> typed) {
+	PastedRows(PastedHosts pasted, ClusterPlan usual, MultiValueMap<String, String> typed, boolean running) {
+		this.running = running;
 		this.pasted = pasted;
 		this.usual = usual;
 		this.typed = typed;
@@ -104,7 +106,7 @@ final class PastedRows {
 				&& this.usual.advice().answers().answer("backups").source() == AnswerSource.DERIVED;
 	}
 
-	static String note(PastedHost backup, boolean used) {
+	private static String note(PastedHost backup, boolean used) {
 		return (used ? "\"%s\" is the backup host." : "\"%s\" is a backup host that these answers don't use.")
 			.formatted(backup.title());
 	}
@@ -150,7 +152,7 @@ final class PastedRows {
 			return shown;
 		}
 		return new RoleProposal((this.pasted.stated() || existingEtcd) ? List.of() : byPosition.apply(hosts.size()),
-				this.usual.shape(), existingEtcd, Built.isIn(this.typed))
+				this.usual.shape(), existingEtcd, this.running)
 			.complete(this.pasted.stated() ? hosts : hosts.stream().map((host) -> host.with(Set.of())).toList(),
 					this.notes);
 	}

@@ -6,7 +6,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
@@ -19,12 +18,11 @@ import org.springframework.util.MultiValueMap;
 import org.springframework.util.StringUtils;
 
 /**
- * Turns the rows of the hosts step into the inventory's form fields, which programs also
- * send.
+ * Turns the rows of the hosts step into the inventory's form fields.
  */
 record SheetFields(HostSheet sheet) {
 
-	MultiValueMap<String, String> fields() {
+	MultiValueMap<String, String> fields(boolean running) {
 		MultiValueMap<String, String> fields = new LinkedMultiValueMap<>(this.sheet.typed());
 		fields.keySet().removeIf(TypedInventory::isHostField);
 		HostSheet.SHARED.stream()
@@ -42,7 +40,7 @@ record SheetFields(HostSheet sheet) {
 			String prefix = first.name(index) + ".";
 			// Without endpoints, stated roles would need etcd.
 			HostRow row = completed(first, index).with(StatedRoles.FIELD,
-					(first.isSuggested() && first.lacksEtcd() && !Built.isIn(fields)) ? ""
+					(first.isSuggested() && first.lacksEtcd() && !running) ? ""
 							: String.join(", ", first.rows().get(index).roleIds()));
 			row.values().keySet().stream().filter(row::has).forEach((id) -> fields.set(prefix + id, row.value(id)));
 		}

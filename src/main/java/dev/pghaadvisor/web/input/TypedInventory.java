@@ -60,10 +60,7 @@ public final class TypedInventory {
 				json.put(name, value);
 			}
 		}
-		if (isPasted(typed)) {
-			json.put("hosts", pasted(String.valueOf(typed.getFirst(PastedHosts.FIELD)), hosts));
-		}
-		else if (!hosts.isEmpty()) {
+		if (!hosts.isEmpty()) {
 			json.put("hosts", hosts);
 		}
 		return json;
@@ -74,27 +71,6 @@ public final class TypedInventory {
 	 */
 	public static boolean isPasted(MultiValueMap<String, String> typed) {
 		return StringUtils.hasText(typed.getFirst(PastedHosts.FIELD));
-	}
-
-	/**
-	 * Merges each pasted host with the other fields in its form row. Returns an error
-	 * instead if the text can't be parsed.
-	 */
-	private static Object pasted(String text, List<Map<String, String>> fields) {
-		try {
-			List<Map<String, String>> hosts = PastedHosts.read(text)
-				.hosts()
-				.stream()
-				.<Map<String, String>>map((host) -> new LinkedHashMap<>(host.fields()))
-				.toList();
-			for (int index = 0; hosts.size() == fields.size() && index < hosts.size(); index++) {
-				fields.get(index).forEach(hosts.get(index)::putIfAbsent);
-			}
-			return hosts;
-		}
-		catch (IllegalArgumentException ex) {
-			return unreadable(ex);
-		}
 	}
 
 	static InputError unreadable(IllegalArgumentException ex) {
@@ -155,11 +131,6 @@ public final class TypedInventory {
 		kept.keySet()
 			.removeIf((name) -> Built.FIELDS.contains(name) || name.equals(StatedSize.FIELD) || !isOfHostsStep(name));
 		kept.replaceAll((name, value) -> name.endsWith(StatedRoles.FIELD) ? ticked(name, typed) : value);
-		// The wizard shows today's advice, so the hosts must not bring back an earlier
-		// design.
-		if (Built.RECOMMENDED.equals(typed.getFirst(Built.DESIGN)) && !Built.isIn(typed)) {
-			kept.put(Built.DESIGN, Built.RECOMMENDED);
-		}
 		return kept;
 	}
 

@@ -7,16 +7,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import org.springframework.util.MultiValueMap;
-
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.request.Printable;
+
+import org.springframework.util.MultiValueMap;
 
 /**
  * Sets aside the addresses that the answers have no place for, and brings them back once
@@ -38,9 +37,6 @@ public record UnusedHosts(HostSheet sheet) {
 		MultiValueMap<String, String> typed = this.sheet.typed();
 		SiteRows shown = this.sheet.first();
 		List<Set<Role>> roles = advised.shape().nodes().roles();
-		if (Built.isIn(typed)) {
-			return new HostSheet(typed, shown.following(roles), this.sheet.second()).withStandbyOf(advised);
-		}
 
 		List<HostRow> hosts = spare(SiteRows.FIRST);
 		SiteRows first = shown.filling(roles, hosts);

@@ -1,8 +1,11 @@
 package dev.pghaadvisor.web.landing;
 
 import java.io.IOException;
+import java.util.List;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.earlier.EarlierAnswers;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.web.input.Drafts;
@@ -53,13 +56,18 @@ class AnswersFileController {
 			model.addAttribute("fileError", ex.getMessage());
 			return "change";
 		}
-		ClusterRequest.Upgraded upgraded = saved.upgrade(this.advisor.ruleBook());
-		model.addAttribute("unasked", upgraded.unasked());
+		EarlierAnswers migrated = saved.migrated(this.advisor.ruleBook());
+		model.addAttribute("unasked", migrated.unasked());
+		EarlierAnswers request = saved.isGenerated(migrated) ? migrated.spelledOut(this.advisor.ruleBook()) : migrated;
 		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>();
-		typed.setAll(TypedInventory.fields(upgraded.request().inventory()));
+		typed.setAll(TypedInventory.fields(request.inventory()));
 		GivenAnswers given = GivenAnswers
-			.of(this.advisor.questionnaire(), MultiValueMap.fromSingleValue(upgraded.request().answers()))
-			.withSizeOf(upgraded.request().inventory());
+			.of(this.advisor.questionnaire(), MultiValueMap.fromSingleValue(request.stated()))
+			.withInventory(request.inventory());
+		if (given.running()) {
+			// A cluster without a kept server has answered that question with "None".
+			typed.putIfAbsent(InventoryFields.KEPT_HOST.id(), List.of(""));
+		}
 		return this.page.show(this.drafts.ofForm(given.with(TypedInventory.unknown(typed)), typed), model);
 	}
 

@@ -1,11 +1,10 @@
 package dev.pghaadvisor.web.landing;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.web.input.GivenAnswers;
@@ -30,23 +29,16 @@ record Claim(String id, Map<String, String> answers) {
 			.filter((claim) -> claim.answers.entrySet()
 				.stream()
 				.allMatch((answer) -> book.questionnaire().offers(answer.getKey(), answer.getValue())))
-			.map((claim) -> claim.asInWizard(book))
 			.filter((claim) -> book.design(Answers.of(book.questionnaire(), claim.answers)) == design)
 			.toList();
 	}
 
-	private Claim asInWizard(RuleBook book) {
-		Map<String, String> all = new HashMap<>(Derive.wizardDefaults(book.questionnaire()));
-		all.putAll(this.answers);
-		return new Claim(this.id, Answers.of(book.questionnaire(), all).given());
-	}
-
 	public String link() {
-		return GivenAnswers.link("/advice", this.answers);
+		return GivenAnswers.link("/advice", new TreeMap<>(this.answers));
 	}
 
 	public String demoLink() {
-		return GivenAnswers.link("/advice/demo", this.answers);
+		return GivenAnswers.link("/advice/demo", new TreeMap<>(this.answers));
 	}
 
 }

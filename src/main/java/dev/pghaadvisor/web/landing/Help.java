@@ -23,22 +23,22 @@ class Help {
 	String text() {
 		return """
 				PG HA Advisor recommends a high-availability design for PostgreSQL, explains why, and generates the config files.
-				Pass answers as parameters. With version=2, you get the same cluster as in the wizard.
+				Pass answers as parameters, and you get the same cluster as in the wizard.
 				If you leave out a question, the wizard's suggestion is used.
 
 				# The recommendation with its reasons, as text
-				curl -s '{}/advice/raw/report.md?version=2&criticality=revenue&rto=30s'
+				curl -s '{}/advice/raw/report.md?criticality=revenue&rto=30s'
 
 				# Every question with its possible answers
 				curl -s {}/api/v1/questionnaire
 
 				# One file or the whole bundle, with example names and addresses
-				curl -s '{}/advice/raw/hosts/pg1/etc/patroni/config.yml?version=2&rpo=zero'
-				curl -fsS '{}/advice/bundle.zip?version=2&rpo=zero' -o bundle.zip
+				curl -s '{}/advice/raw/hosts/pg1/etc/patroni/config.yml?rpo=zero'
+				curl -fsS '{}/advice/bundle.zip?rpo=zero' -o bundle.zip
 
 				# The recommendation as JSON, and files with your own host names
-				curl -s -H 'Content-Type: application/json' -d '{"version": 2, "answers": {"rpo": "zero"}}' {}/api/v1/advice
-				curl -fsS -H 'Content-Type: application/json' -d '{"version": 2, "inventory": {"cluster": "orders"}}' {}/api/v1/bundle.zip -o bundle.zip
+				curl -s -H 'Content-Type: application/json' -d '{"answers": {"rpo": "zero"}}' {}/api/v1/advice
+				curl -fsS -H 'Content-Type: application/json' -d '{"inventory": {"cluster": "orders"}}' {}/api/v1/bundle.zip -o bundle.zip
 
 				# The full API description
 				curl -s {}/v3/api-docs

@@ -27,7 +27,6 @@ import org.springframework.ui.Model;
 import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
-import org.springframework.web.bind.annotation.RequestParam;
 
 /** The home page: the two designs and the presets. */
 @Controller
@@ -65,18 +64,13 @@ class HomeController {
 
 	/** Returns plain text to command-line clients and HTML to browsers. */
 	@GetMapping("/")
-	Object home(@RequestHeader(name = HttpHeaders.USER_AGENT, defaultValue = "") String userAgent,
-			@RequestParam(defaultValue = "") String failure, @RequestParam(defaultValue = "") String setup, Model model,
+	Object home(@RequestHeader(name = HttpHeaders.USER_AGENT, defaultValue = "") String userAgent, Model model,
 			HttpServletResponse response) {
 		response.addHeader(HttpHeaders.VARY, HttpHeaders.USER_AGENT);
 		if (Help.isFor(userAgent)) {
 			return ResponseEntity.ok().contentType(MediaType.TEXT_PLAIN).body(this.help.text());
 		}
 		model.addAllAttributes(this.content.get());
-		// Links from earlier releases choose a replay here.
-		Map<String, String> replay = (failure + setup).isEmpty() ? Map.of()
-				: Map.of("failure", failure, "setup", setup);
-		model.addAttribute("replayLink", GivenAnswers.link("/evidence", replay) + "#replay");
 		return "home";
 	}
 

@@ -1,24 +1,17 @@
 package dev.pghaadvisor.web.reports;
 
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
-import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.BundleKind;
-import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Nodes;
-import dev.pghaadvisor.questionnaire.Derive;
-import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.change.Reevaluation;
 import dev.pghaadvisor.report.document.ReportLinks;
-import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.store.Reports;
 import dev.pghaadvisor.store.StoredFiles;
 import dev.pghaadvisor.store.StoredReport;
@@ -26,10 +19,9 @@ import dev.pghaadvisor.web.files.Downloads;
 import dev.pghaadvisor.web.files.FileLinks;
 import dev.pghaadvisor.web.files.FilesPage;
 import dev.pghaadvisor.web.input.AssumptionForm;
-import dev.pghaadvisor.web.input.CarriedOver;
+import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.TypedCoverPage;
-import dev.pghaadvisor.web.input.TypedInventory;
 import dev.pghaadvisor.web.server.FilesParameter;
 import dev.pghaadvisor.web.server.WebProperties;
 import jakarta.servlet.http.HttpServletRequest;
@@ -62,9 +54,12 @@ class ReportController {
 
 	private final Reports reports;
 
+	private final Drafts drafts;
+
 	private final WebProperties properties;
 
-	ReportController(Advisor advisor, ReportWriter writer, Reports reports, WebProperties properties) {
+	ReportController(Advisor advisor, ReportWriter writer, Reports reports, Drafts drafts, WebProperties properties) {
+		this.drafts = drafts;
 		this.advisor = advisor;
 		this.writer = writer;
 		this.reports = reports;
@@ -94,7 +89,6 @@ class ReportController {
 			model.addAttribute("subnets", report.inventory().get(InventoryFields.APPLICATION_CIDRS.id()));
 		}
 		addWaysOut(report, model);
-		model.addAttribute("links", links(report));
 		model.addAttribute("today",
 				this.writer.isOutdated(report.rulesVersion(), report.generatorVersion()) ? Reevaluation.of(this.writer,
 						this.reports.earlier(report),
@@ -112,20 +106,34 @@ class ReportController {
 		model.addAllAttributes(this.writer.page(report.view()));
 		model.addAttribute("token", token);
 		addWaysOut(report, model);
-		model.addAttribute("links", links(report));
 		return "details";
 	}
 
-	/** Lets each page of a report pass on everything that its author entered. */
+	/**
+	 * Lets each page of a report pass on everything that its author entered.
+	 */
 	private void addWaysOut(StoredReport report, Model model) {
-		model.addAttribute(GivenAnswers.CURRENT, parameters(report));
-		model.addAttribute("again", again(report));
+		Revision revision = new Revision(this.advisor, this.drafts, report);
+		Map<String, String> again = revision
+			.fields(this.writer.isOutdated(report.rulesVersion(), report.generatorVersion()));
+		MultiValueMap<String, String> form = MultiValueMap.fromSingleValue(again);
+		Map<String, String> parameters = GivenAnswers.among(this.advisor.questionnaire(), form).carried();
+		parameters.putAll(AssumptionForm.of(null, form).carried());
+		model.addAttribute(GivenAnswers.CURRENT, parameters);
+		again.putAll(TypedCoverPage.forRevision(report.view().sheet(), report.created()));
+		model.addAttribute("again", again);
 		if (report.inventory() != null) {
+			EarlierAnswers recorded = revision.recorded();
 			model.addAttribute("running",
 					JsonMapper.shared()
-						.writeValueAsString(new TreeMap<>(Map.of("answers", answers(report), "inventory",
-								withLayout(report.inventory(), report), FilesParameter.NAME, report.kind().id()))));
+						.writeValueAsString(new TreeMap<>(Map.of("answers", recorded.stated(), "inventory",
+								recorded.inventory(), FilesParameter.NAME, report.kind().id(), "rulesVersion",
+								report.rulesVersion()))));
 		}
+		Map<String, String> kept = new HashMap<>(parameters);
+		kept.keySet().removeIf(this.advisor.questionnaire()::asks);
+		model.addAttribute("links",
+				new ReportLinks(true, false, kept, "/r/" + report.token() + "/details", revision::query));
 	}
 
 	/** RHEL's only zip has the shell script. */
@@ -133,30 +141,15 @@ class ReportController {
 		return report.kind() != BundleKind.CONFIGS && !report.answers().getOrDefault("platform", "").startsWith("rhel");
 	}
 
-	/** The entries that can go into a URL. */
-	private Map<String, String> parameters(StoredReport report) {
-		if (report.entered().isEmpty()) {
-			return report.view().withSize(answers(report));
-		}
-		MultiValueMap<String, String> entered = MultiValueMap.fromSingleValue(report.entered());
-		Map<String, String> parameters = GivenAnswers.among(this.advisor.questionnaire(), entered).carried();
-		parameters.putAll(AssumptionForm.of(null, entered).carried());
-		return parameters;
-	}
-
-	private ReportLinks links(StoredReport report) {
-		Map<String, String> kept = parameters(report);
-		kept.keySet().removeIf((name) -> name.equals(Derive.KEY) || this.advisor.questionnaire().asks(name));
-		return new ReportLinks(true, false, report.entered().isEmpty() ? report.view().facts().carried() : kept,
-				"/r/" + report.token() + "/details");
-	}
-
 	@GetMapping("/r/{token}/bundle.zip")
 	ResponseEntity<byte[]> bundle(@PathVariable String token, HttpServletRequest request) {
 		StoredReport report = FoundReport.of(this.reports.find(token));
 		if (FilesParameter.of(request) == BundleKind.DEMO) {
 			// Demos aren't stored.
-			Map<String, String> query = new LinkedHashMap<>(report.view().withSize(answers(report)));
+			Map<String, String> query = report.view()
+				.withSize(new Revision(this.advisor, this.drafts, report).recorded()
+					.spelledOut(this.advisor.ruleBook())
+					.stated());
 			query.put(FilesParameter.NAME, BundleKind.DEMO.id());
 			return ResponseEntity.status(HttpStatus.SEE_OTHER)
 				.header(HttpHeaders.LOCATION, GivenAnswers.link("/advice/bundle.zip", query))
@@ -189,59 +182,12 @@ class ReportController {
 		String report = "/r/" + token;
 		model.addAttribute("back", report);
 		addWaysOut(stored, model);
-		return FilesPage.show(this.reports.files(stored).byPath(), path, beside, null,
-				new FileLinks(report + "/read/", report + "/files/", "", ""), model);
+		return FilesPage.show(this.reports.files(stored).byPath(), path, beside,
+				new FileLinks(report + "/read/", report + "/files/", ""), model);
 	}
 
 	private StoredFiles files(String token) {
 		return this.reports.files(FoundReport.of(this.reports.find(token)));
-	}
-
-	/**
-	 * Returns the answers and inventory as hidden fields, to keep IP addresses out of
-	 * links.
-	 */
-	private Map<String, String> again(StoredReport report) {
-		Map<String, String> fields = report.entered().isEmpty() ? carriedOver(report)
-				: new LinkedHashMap<>(report.entered());
-		fields.putAll(TypedCoverPage.forRevision(report.view().sheet(), report.created()));
-		return fields;
-	}
-
-	/** Everything that a report has, if it doesn't know what the user entered. */
-	private Map<String, String> carriedOver(StoredReport report) {
-		ReportView view = report.view();
-		Map<String, String> fields = new LinkedHashMap<>(answers(report));
-		Map<String, Object> inventory = report.inventory();
-		if (inventory != null) {
-			// Nothing says that this cluster was built, so other answers can give another
-			// design.
-			fields.putAll(TypedInventory.fields(Built.forgotten(withLayout(inventory, report))));
-		}
-		if (view.design() != null && !view.advised().isEmpty()) {
-			fields.put(Built.DESIGN, view.design());
-		}
-		fields.put(CarriedOver.FIELD, CarriedOver.names(this.advisor.questionnaire(),
-				view.answered("given").stream().map(ReportView.GivenAnswer::id).toList()));
-		return fields;
-	}
-
-	private static Map<String, Object> withLayout(Map<String, Object> inventory, StoredReport report) {
-		Map<String, Object> complete = new LinkedHashMap<>(inventory);
-		complete.putAll(built(report.view()).toMap());
-		return complete;
-	}
-
-	private Map<String, String> answers(StoredReport report) {
-		return EarlierAnswers.ofReport(this.advisor.ruleBook(), report.answers(), report.rulesVersion()).answers();
-	}
-
-	/** Recovers the cluster's size and entry point from a stored report's settings. */
-	private static Built built(ReportView view) {
-		Map<String, String> settings = new HashMap<>();
-		view.settings().forEach((setting) -> settings.put(setting.name(), setting.value()));
-		return new Built(Nodes.parse(settings.getOrDefault("footprint", "")).orElseThrow(),
-				Named.of(ClientAccess.class, settings.getOrDefault("entry", "")));
 	}
 
 	private static ResponseEntity<byte[]> download(byte[] bytes, MediaType type, String name) {

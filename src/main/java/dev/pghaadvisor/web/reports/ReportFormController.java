@@ -71,7 +71,7 @@ class ReportFormController {
 	String create(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletResponse response) {
 		// Back can only show a submitted form again if the browser may keep it.
 		response.setHeader(HttpHeaders.CACHE_CONTROL, "no-cache, private");
-		Draft draft = this.drafts.toStore(form);
+		Draft draft = this.drafts.ofForm(form);
 		Draft shared = EXAMPLE_ADDRESSES.equals(form.getFirst("addresses")) ? this.drafts.withoutAddresses(draft)
 				: draft;
 		if (!shared.isReady()) {

@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.Set;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.review.FactsCode;
 import dev.pghaadvisor.review.Review;
 import dev.pghaadvisor.review.check.CheckExample;
@@ -125,7 +124,6 @@ class ReviewController {
 	private static String result(Review review, Model model) {
 		model.addAttribute("review", review);
 		Map<String, String> carried = new LinkedHashMap<>(review.answers());
-		carried.put(Derive.KEY, Derive.ALL.id());
 		carried.put(FactsCode.PARAMETER, FactsCode.write(review.existing()));
 		model.addAttribute("wizardLink", GivenAnswers.link("/advisor", carried));
 		// The download is part of the page, so that the server keeps nothing.

@@ -145,7 +145,7 @@ class RequestLimits extends OncePerRequestFilter {
 		if (method.equals("POST") && path.endsWith("/reports")) {
 			return COST_OF_REPORT;
 		}
-		if (path.equals("/compare") || (method.equals("POST") && path.matches(".*/(review|change|diff)"))) {
+		if (method.equals("POST") && path.matches(".*/(review|change|diff)")) {
 			return COST_OF_COMPARISON;
 		}
 		return RECOMMENDATIONS.stream().anyMatch(path::startsWith) ? COST_OF_RECOMMENDATION : 1;

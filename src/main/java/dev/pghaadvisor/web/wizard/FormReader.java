@@ -99,12 +99,7 @@ final class FormReader {
 
 	/** The text box for pasted hosts, with any errors in those hosts. */
 	FormField pasted() {
-		List<String> sentences = new ArrayList<>();
-		for (InputError error : TypedInventory.isPasted(this.typed) ? take("hosts") : List.<InputError>of()) {
-			String index = error.field().replaceAll("[^0-9]", "");
-			sentences
-				.add((index.isEmpty() ? "" : "Host " + (Integer.parseInt(index) + 1) + ": ") + sentence(error, false));
-		}
+		List<String> sentences = TypedInventory.isPasted(this.typed) ? sentences(take("hosts")) : List.of();
 		return new FormField(PastedHosts.FIELD, PastedHosts.FIELD, "Names and addresses", "",
 				Printable.seen(Objects.toString(this.typed.getFirst(PastedHosts.FIELD), "")),
 				String.join("\n", sentences));

@@ -119,14 +119,14 @@ class HostsController {
 		// A button comes after the field with the path that the page shows.
 		String path = CollectionUtils.lastElement(form.get("path"));
 		if (draft.fitsInLink() && path == null) {
-			return "redirect:" + FilesPage.link(draft.forFiles(), kind);
+			return "redirect:" + FilesPage.link(draft.parameters(), kind);
 		}
 		AdvicePage.posted("/advice/files", model);
 		SortedMap<String, byte[]> files = files(draft, kind);
 		// The other zip can lack the file, and its host can have been renamed since.
 		String page = FilesPage.show(files, (path != null && files.containsKey(path)) ? path : null,
-				form.getFirst(FilesPage.BESIDE), null, FileLinks.NONE, model);
-		FilesPage.addDraft(draft, draft.forFiles(), kind, model);
+				form.getFirst(FilesPage.BESIDE), FileLinks.NONE, model);
+		FilesPage.addDraft(draft, draft.parameters(), kind, model);
 		return page;
 	}
 

@@ -91,7 +91,7 @@ public class HostsPage {
 
 	private static InventoryForm form(Draft draft, ClusterPlan plan, boolean submitted) {
 		HostTable table = draft.table();
-		return InventoryForm.of(plan, draft.sheet(plan), draft.errors(),
+		return InventoryForm.of(draft, plan,
 				(error) -> submitted || table.sheet() == null || table.questions().contains(error));
 	}
 

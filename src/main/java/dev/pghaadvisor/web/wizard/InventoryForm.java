@@ -19,13 +19,12 @@ import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.shape.Role;
-import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.web.input.CarriedOver;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.FormField;
-import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.HostRow;
 import dev.pghaadvisor.web.input.HostSheet;
 import dev.pghaadvisor.web.input.KeptChoice;
@@ -62,7 +61,9 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 			"BACKUP_HOST", "backupHostSsh.*", "BACKUP_SSH", "s3.*", "S3", "backup(Time|Retention|Link).*", "SCHEDULE",
 			"cluster|database|applicationUser", "NAMES", "interface", "NETWORK");
 
-	static InventoryForm of(ClusterPlan plan, HostSheet sheet, List<InputError> errors, Predicate<InputError> urgent) {
+	static InventoryForm of(Draft draft, ClusterPlan plan, Predicate<InputError> urgent) {
+		HostSheet sheet = draft.sheet(plan);
+		List<InputError> errors = draft.errors();
 		MultiValueMap<String, String> typed = sheet.typed();
 		FormReader reader = new FormReader(plan, typed, errors, urgent);
 		Map<String, List<FormField>> groups = new LinkedHashMap<>(Map.of("PASTED", List.of(reader.pasted())));
@@ -88,9 +89,8 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		built.keySet().retainAll(Built.FIELDS);
 		built.putIfAbsent("entry", plan.shape().entry().id());
 		// A loaded file has settled every answer, so small changes need no other page.
-		boolean loaded = plan.advice().answers().derive() != Derive.ALL && !sheet.isEmpty();
-		List<QuestionView> questions = QuestionView
-			.all(new GivenAnswers(plan.advice().answers(), built, List.of(), true))
+		boolean loaded = (draft.given().running() || typed.containsKey(CarriedOver.FIELD)) && !sheet.isEmpty();
+		List<QuestionView> questions = QuestionView.all(draft.given().with(plan.advice().answers()))
 			.filter((one) -> switch (one.question().id()) {
 				case "backups" -> true;
 				case "monitoring" -> plan.shape().platform().installed();
@@ -105,7 +105,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	/** The form of a draft that has a design, in which an empty field is an error too. */
 	static InventoryForm withAllErrors(Draft draft) {
 		ClusterPlan plan = Objects.requireNonNull(draft.recommendation().plan());
-		return of(plan, draft.sheet(plan), draft.errors(), (error) -> true);
+		return of(draft, plan, (error) -> true);
 	}
 
 	/**

@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.settings.DatabaseSize;
-import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Question;
@@ -68,7 +66,7 @@ record QuestionView(Prompt prompt, GivenAnswers given) {
 	/** The value of the selected input. */
 	public String chosen() {
 		return follows() ? Prompt.DERIVED
-				: this.given.answers().settled().getOrDefault(question().id(), question().defaultOption());
+				: this.given.answers().unusual().getOrDefault(question().id(), question().defaultOption());
 	}
 
 	/**
@@ -76,9 +74,7 @@ record QuestionView(Prompt prompt, GivenAnswers given) {
 	 * suggestion. A running cluster's answers change only when the user edits them.
 	 */
 	public String origin() {
-		Answers answers = this.given.answers();
-		boolean offered = (answers.derive() == Derive.ALL) ? answers.derives(this.prompt.question())
-				: !this.given.running();
+		boolean offered = !this.given.running() || follows();
 		return offered ? this.prompt.derive().map(Prompt.Derivation::note).orElse("") : "";
 	}
 

@@ -12,7 +12,6 @@ import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.settings.DatabaseSize;
-import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.questionnaire.Section;
@@ -50,10 +49,6 @@ class QuestionsController {
 	/** The browser's URL has the previous answers, so no session is needed. */
 	private static final String SHOWN = "HX-Current-URL";
 
-	/** The answers for a user who starts the wizard. */
-	private static final MultiValueMap<String, String> FRESH = MultiValueMap
-		.fromSingleValue(Map.of(Derive.KEY, Derive.ALL.id()));
-
 	private final Advisor advisor;
 
 	private final Questionnaire questionnaire;
@@ -77,8 +72,7 @@ class QuestionsController {
 
 	@GetMapping(ROUTE)
 	String questions(@RequestParam MultiValueMap<String, String> query, Model model, HttpServletResponse response) {
-		GivenAnswers given = GivenAnswers.of(this.questionnaire,
-				isFresh(query) ? FRESH : AssumptionForm.without(query));
+		GivenAnswers given = GivenAnswers.of(this.questionnaire, AssumptionForm.without(query));
 		if (!given.canonical() && given.replaced().isEmpty()) {
 			return "redirect:" + link(given, step(query), AssumptionForm.of(null, query));
 		}
@@ -153,11 +147,7 @@ class QuestionsController {
 		if (shown.isEmpty()) {
 			return Optional.empty();
 		}
-		boolean fresh = GivenAnswers.parameters(shown).filter(QuestionsController::isFresh).isPresent()
-				&& Derive.ALL.id().equals(typed.getFirst(Derive.KEY));
-		return Optional.of(this.drafts.withAnswers(
-				fresh ? GivenAnswers.of(this.questionnaire, FRESH) : GivenAnswers.ofAddress(this.questionnaire, shown),
-				typed));
+		return Optional.of(this.drafts.withAnswers(GivenAnswers.ofAddress(this.questionnaire, shown), typed));
 	}
 
 	private Resume fill(Draft draft, String step, Model model) {
@@ -165,11 +155,6 @@ class QuestionsController {
 		this.page.fill(resume, Recommendation::withoutAlternatives, model);
 		model.addAttribute("assumedGb", draft.recommendation().advice().answers().get(DatabaseSize.CHOICE).gigabytes());
 		return resume;
-	}
-
-	/** Returns whether the user is starting without any answers. */
-	private static boolean isFresh(MultiValueMap<String, String> query) {
-		return query.keySet().stream().allMatch(GivenAnswers.STEP::equals);
 	}
 
 	/** The section to open in the full questionnaire, or empty for the short wizard. */
@@ -182,7 +167,6 @@ class QuestionsController {
 	/** Values without an input on this page are passed along as hidden fields. */
 	private static Map<String, String> others(Draft draft, String step) {
 		Map<String, String> others = draft.parameters();
-		others.putIfAbsent(Derive.KEY, Derive.NONE.id());
 		others.remove(StatedSize.FIELD);
 		QuestionView.all(draft.given())
 			.filter((view) -> view.isShown(step))
@@ -194,9 +178,6 @@ class QuestionsController {
 		Map<String, String> query = new LinkedHashMap<>(step.isEmpty() ? Map.of() : Map.of(GivenAnswers.STEP, step));
 		query.putAll(given.carried());
 		query.putAll(assumptions.carried());
-		if (given.carried().isEmpty() && assumptions.carried().isEmpty()) {
-			query.put(Derive.KEY, Derive.NONE.id());
-		}
 		return GivenAnswers.link(ROUTE, query);
 	}
 

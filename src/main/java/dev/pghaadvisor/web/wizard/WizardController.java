@@ -1,10 +1,8 @@
 package dev.pghaadvisor.web.wizard;
 
-import java.util.Map;
 import java.util.function.UnaryOperator;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.report.change.Consequence;
 import dev.pghaadvisor.web.input.AssumptionForm;
@@ -68,11 +66,6 @@ class WizardController {
 		}
 		else if (!(given.canonical() && draft.assumptions().canonical()) && given.replaced().isEmpty()) {
 			return "redirect:" + GivenAnswers.link(ROUTE, draft.parameters());
-		}
-		if (given.hasEarlierDefaults()) {
-			Map<String, String> today = draft.parameters();
-			today.put(Derive.KEY, Derive.ALL.id());
-			model.addAttribute("todaysDefaults", GivenAnswers.link(ROUTE, today));
 		}
 		remember(response);
 		this.page.fill(Resume.at(ROUTE, draft), UnaryOperator.identity(), model);

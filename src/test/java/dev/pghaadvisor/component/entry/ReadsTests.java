@@ -86,8 +86,8 @@ class ReadsTests {
 
 	private static String guide(String answers) {
 		ClusterPlan plan = Recommendations.ADVISOR
-			.evaluate(Recommendations
-				.answers("derive=all&criticality=internal&hosts=two&read-scaling=planned&" + answers), Map.of())
+			.evaluate(Recommendations.answers("criticality=internal&hosts=two&read-scaling=planned&" + answers),
+					Map.of())
 			.plan();
 		return Components.bundle(plan, Map.of()).file("INSTALL.md").text();
 	}

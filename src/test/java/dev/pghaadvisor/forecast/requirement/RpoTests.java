@@ -65,7 +65,7 @@ class RpoTests {
 	}
 
 	private static Optional<Finding> shortfall(RuleBook book, Map<String, String> answers) {
-		Advice advice = book.advise(Answers.of(book.questionnaire(), answers));
+		Advice advice = book.advise(Answers.recorded(book.questionnaire(), answers));
 		return Shortfalls.rpo(Assessment.of(Components.plan(advice, Inventory.example(Shape.of(advice)))));
 	}
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.outage.Forecasts;
@@ -56,7 +57,7 @@ class RuleBookTests {
 			Answers answers = Answers.of(BOOK.questionnaire(), preset.answers());
 			for (Design design : Design.values()) {
 				Advice given = BOOK.advise(answers);
-				Advice advice = new Advice(answers, design, given.findings(), List.of(), given.warnings(), List.of(),
+				Advice advice = new Advice(answers, design, given.findings(), given.warnings(), List.of(),
 						BOOK.settings(answers, design), BOOK.version());
 				ClusterPlan plan = Components.plan(advice, Inventory.example(Shape.of(advice)));
 				assertThat(plan.shape().design()).as(preset.id()).isEqualTo(design);
@@ -123,7 +124,9 @@ class RuleBookTests {
 	}
 
 	private static Optional<ClusterPlan> plan(Map<String, String> answers) {
-		return Optional.ofNullable(Recommendations.ADVISOR.evaluate(answers, Map.of()).plan());
+		return Optional.ofNullable(
+				Recommendations.ADVISOR.evaluate(Intent.of(Answers.recorded(BOOK.questionnaire(), answers), Map.of()))
+					.plan());
 	}
 
 }

@@ -50,10 +50,11 @@ class LibraryTests {
 	@Test
 	void aRunningClusterKeepsALibraryThatWasInstalledByHand() {
 		Shape shape = plan("debian-13", "pg_cron").shape();
-		assertThat(Inventory.parse(shape, Map.of("size", shape.size(), "preloadLibraries", "pg_hint_plan")).toMap())
-			.containsEntry("preloadLibraries", List.of("pg_hint_plan"));
-		assertThatExceptionOfType(InvalidInventoryException.class)
-			.isThrownBy(() -> Inventory.parse(shape, Map.of("size", shape.size(), "preloadLibraries", "pg-cron")));
+		assertThat(Inventory
+			.parse(shape, new AskedCluster.Recorded(Built.of(shape)), Map.of("preloadLibraries", "pg_hint_plan"))
+			.toMap()).containsEntry("preloadLibraries", List.of("pg_hint_plan"));
+		assertThatExceptionOfType(InvalidInventoryException.class).isThrownBy(() -> Inventory.parse(shape,
+				new AskedCluster.Recorded(Built.of(shape)), Map.of("preloadLibraries", "pg-cron")));
 	}
 
 	private static ClusterPlan plan(String platform, String libraries) {

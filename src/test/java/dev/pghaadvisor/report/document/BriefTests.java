@@ -72,7 +72,6 @@ class BriefTests {
 		assertThat(brief.drawing().lines()).containsExactly("Applications", "  |",
 				said("drawn.entry.vip", "192.0.2.100"), "  |", "[pg1: Leader] [pg2: Replica] [pg3: Replica]",
 				said("drawn.election.shared"), "", "[backup1: Backups] Backups cover 14 days.");
-		assertThat((brief.view()).topology()).contains(">backup1<", "<desc id=\"topology-text\">");
 		assertThat(brief(Map.of("network", "aws")).drawing().entry()).hasToString(said("drawn.entry.balancer"));
 	}
 
@@ -88,7 +87,7 @@ class BriefTests {
 	}
 
 	private static Brief brief(Map<String, String> answers) {
-		return new Brief(WRITER.view(Recommendations.ADVISOR.consult(answers, Map.of())));
+		return new Brief(WRITER.view(Recommendations.ADVISOR.consult(Recommendations.bare(answers), Map.of())));
 	}
 
 }

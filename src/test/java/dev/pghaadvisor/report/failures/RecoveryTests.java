@@ -83,8 +83,7 @@ class RecoveryTests {
 	}
 
 	private static ReportView report(String answers) {
-		return new ReportWriter(ADVISOR)
-			.view(ADVISOR.consult(Recommendations.answers("version=2&" + answers), Map.of()));
+		return new ReportWriter(ADVISOR).view(ADVISOR.consult(Recommendations.answers(answers), Map.of()));
 	}
 
 }

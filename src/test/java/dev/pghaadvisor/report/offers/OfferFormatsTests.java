@@ -54,12 +54,11 @@ class OfferFormatsTests {
 		Stream<Map<String, String>> known = Stream
 			.of("", "rpo=zero&sites=two", "availability=99.9&team=none", "sites=three&rto=45s", "reporting=replica",
 					"hosts=two", "hosts=one&rto=hour")
-			.map((query) -> Recommendations.answers("derive=all&" + query));
+			.map((query) -> Recommendations.answers(query));
 		Stream<Map<String, String>> seeded = Stream.generate(() -> SeededAnswers.next(random))
 			.filter((answers) -> Recommendations.ADVISOR.evaluate(answers, Map.of()).plan() != null)
 			.limit(Sweep.cases(8, 300));
 		for (Map<String, String> answers : Stream.concat(known, seeded).toList()) {
-			answers.put("version", "2");
 			Recommendation advice = Recommendations.ADVISOR.consult(answers, Map.of());
 			ReportView view = WRITER.view(advice);
 			String query = ReportView.query(answers);

@@ -47,8 +47,7 @@ class OffersTests {
 				.of("host-failures=two", "hosts=three&team=dba-on-call", "sites=two&hosts=three", "replication=quorum",
 						"platform=rhel-9", "rto=45s&sites=three", "connections=over-500",
 						"etcd=existing&hosts=two&sites=two", "etcd=existing&hosts=two&reporting=replica")
-				.map((query) -> Recommendations.answers("derive=all&" + query)),
-					Stream.generate(() -> SeededAnswers.next(random)))
+				.map((query) -> Recommendations.answers(query)), Stream.generate(() -> SeededAnswers.next(random)))
 			.map((answers) -> ADVISOR.consult(answers, Map.of()))
 			.filter(Recommendation::hasBundle)
 			.limit(Sweep.cases(30, 100))

@@ -50,7 +50,7 @@ class DecisionEffectsTests {
 	@Exhaustive
 	void aRowNamesWhateverOneAnswerChanges() {
 		Random random = SeededAnswers.random(20270112);
-		Stream.concat(Stream.of(Map.of("derive", "all")), Stream.generate(() -> SeededAnswers.next(random)))
+		Stream.concat(Stream.of(Map.<String, String>of()), Stream.generate(() -> SeededAnswers.next(random)))
 			.map((answers) -> ADVISOR.consult(answers, Map.of()))
 			.filter(Recommendation::hasBundle)
 			.limit(Sweep.cases(3, 8))
@@ -200,7 +200,7 @@ class DecisionEffectsTests {
 	}
 
 	private static Recommendation consult(String query) {
-		return ADVISOR.consult(Recommendations.answers("version=2&" + query), Map.of());
+		return ADVISOR.consult(Recommendations.answers(query), Map.of());
 	}
 
 }

@@ -80,7 +80,6 @@ class DesignReasonsTests {
 		if (view.opening().reason().key().equals("reason.tie")) {
 			this.seen.add("tie");
 			assertThat(deciding).as(answers).isEmpty();
-			assertThat(view.margin()).as(answers).isIn(said("margin.tie"), "");
 		}
 		else {
 			assertThat(deciding).as(answers).singleElement().satisfies((topic) -> {
@@ -119,17 +118,17 @@ class DesignReasonsTests {
 
 	@Test
 	void theDefaultsGetTheirReasonAMeasuredGainAndThePrice() {
-		ReportView view = view("derive=all");
+		ReportView view = view("");
 		assertThat(view.opening().toString())
 			.matches("Your business depends .* after \\d+–\\d+ s with HAProxy, instead of \\d+–\\d+ s .*"
 					+ "no extra machine.*about as long as without it[.]");
 		assertThat(view.decision().other().asGood()).hasToString(said("decision.both-meet"));
-		assertThat(view("derive=all&read-scaling=planned").decision().other().asGood()).isNull();
+		assertThat(view("read-scaling=planned").decision().other().asGood()).isNull();
 	}
 
 	@Test
 	void theTopicThatCountsMostLeadsEvenIfAnotherHasTheStrongestRule() {
-		assertThat(view("derive=all&availability=99.95&read-scaling=planned").opening().reason().english())
+		assertThat(view("availability=99.95&read-scaling=planned").opening().reason().english())
 			.startsWith("You plan to read from replicas");
 	}
 
@@ -145,7 +144,7 @@ class DesignReasonsTests {
 
 	@Test
 	void onlyTheUsersOwnAnswersAreUnmarked() {
-		assertThat(view("derive=all&rpo=zero&availability=not-sure").designReasons().topics().get(1).said())
+		assertThat(view("rpo=zero&availability=not-sure").designReasons().topics().get(1).said())
 			.isEqualTo("99.9% availability (assumed) · Outages under 60 s (assumed) · No lost data");
 	}
 

@@ -59,7 +59,8 @@ class HaproxyAnswerTests {
 		assertThat(new Brief(lab).urgent()).isEmpty();
 		assertThat(new Brief(lab).notes()).extracting(ReportView.Notice::rule)
 			.contains("backups-by-hand", "nobody-on-duty");
-		assertThat(new Brief(view(Map.of("criticality", "internal"), Map.of())).urgent()).isNotEmpty();
+		assertThat(new Brief(view(Map.of("criticality", "internal", "backups", "none"), Map.of())).urgent())
+			.isNotEmpty();
 	}
 
 	@Test
@@ -69,7 +70,7 @@ class HaproxyAnswerTests {
 			.contains(said("gain.read-port"));
 		for (String answer : List.of("criticality=business", "criticality=mission-critical", "workload=large",
 				"failover-errors=not-tolerated")) {
-			ReportView view = view(Recommendations.answers("derive=all&" + answer), Map.of());
+			ReportView view = view(Recommendations.answers(answer), Map.of());
 			HaproxyAnswer haproxy = view.decision().haproxy();
 			assertThat(haproxy.title() + " " + view.why() + haproxy.effect()).startsWith(said("haproxy.recommend"))
 				.contains(said("gain.power-loss"))
@@ -79,8 +80,7 @@ class HaproxyAnswerTests {
 
 	@Test
 	void aWayToSkipHaproxyChangesOneAnswerThatTheUserLeftOpen() {
-		Map<String, String> answers = Recommendations
-			.answers("derive=all&criticality=mission-critical&drivers=single-host");
+		Map<String, String> answers = Recommendations.answers("criticality=mission-critical&drivers=single-host");
 		assertThat(view(answers, Map.of()).decision().haproxy().flips())
 			.extracting((flip) -> flip.condition().english())
 			.containsExactly(said("haproxy.if.load-balancer.existing"));

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.report.verdict;
 
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +15,6 @@ import dev.pghaadvisor.forecast.outage.Forecasts;
 import dev.pghaadvisor.forecast.outage.OutageBound;
 import dev.pghaadvisor.forecast.requirement.Shortfalls;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
-import dev.pghaadvisor.questionnaire.Derive;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.document.Brief;
@@ -43,7 +41,7 @@ class HeadlineTests {
 	private static final List<Recommendation> ALL = Stream
 		.concat(Pairwise.of(ADVISOR.questionnaire()).stream(),
 				ADVISOR.ruleBook().situations().stream().map(Situation::answers))
-		.map((answers) -> consult(answers, "hardware"))
+		.map((answers) -> ADVISOR.consult(answers, Map.of()))
 		.toList();
 
 	private static final Map<Recommendation, ReportView> VIEWS = new IdentityHashMap<>();
@@ -126,8 +124,9 @@ class HeadlineTests {
 	}
 
 	@Test
-	void releasedHardwareIsNotCalledEnoughForALargeDatabase() {
-		Recommendation large = ADVISOR.consult(Map.of("workload", "large", "write-load", "heavy"), Map.of());
+	void aRunningClustersHardwareIsNotCalledEnoughForALargeDatabase() {
+		Recommendation large = ADVISOR.consult(Map.of("workload", "large", "write-load", "heavy"),
+				Map.of("size", "full-3"));
 		assertThat(large.plan().inventory().databaseMemoryGb()).isEqualTo(12);
 		assertThat(WRITER.view(large).facts().hardware()).map(Message::english)
 			.containsExactly(
@@ -181,7 +180,7 @@ class HeadlineTests {
 					.doesNotContain(warning.rule()));
 		});
 		Brief revenue = new Brief(
-				WRITER.view(ADVISOR.consult(Map.of("criticality", "revenue", "hosts", "three"), Map.of())));
+				WRITER.view(ADVISOR.consult(Recommendations.bare("criticality=revenue&hosts=three"), Map.of())));
 		assertThat(revenue.allRisks().get(0).rule()).isEqualTo("backups-by-hand");
 		assertThat(revenue.urgent()).containsExactly(revenue.allRisks().get(0));
 		assertThat(revenue.notes()).extracting(ReportView.Notice::rule).contains("certificates-end-together");
@@ -202,9 +201,11 @@ class HeadlineTests {
 	@Test
 	void withOneReplicaReadsFallBackOrTheReportSaysThatTheyStop() {
 		Map<String, String> answers = Map.of("hosts", "two-and-witness", "read-scaling", "now");
-		assertThat(WRITER.view(consult(answers, "none")).toString()).contains(said("contrast.reads.stop"))
+		assertThat(WRITER.view(ADVISOR.consult(Recommendations.bare(answers), Map.of())).toString())
+			.contains(said("contrast.reads.stop"))
 			.doesNotContainIgnoringCase(existing("continue during a failover"));
-		assertThat(WRITER.view(consult(answers, "all")).toString()).contains(said("contrast.reads.fall-back"));
+		assertThat(WRITER.view(ADVISOR.consult(answers, Map.of())).toString())
+			.contains(said("contrast.reads.fall-back"));
 	}
 
 	@Test
@@ -219,12 +220,6 @@ class HeadlineTests {
 			assertThat(new String(documents.get("report-details.md"), StandardCharsets.UTF_8))
 				.containsSubsequence("## Machines", "Example address", "## Ports", "## Settings");
 		});
-	}
-
-	private static Recommendation consult(Map<String, String> answers, String derive) {
-		Map<String, String> all = new HashMap<>(answers);
-		all.put(Derive.KEY, derive);
-		return ADVISOR.consult(all, Map.of());
 	}
 
 	private static ReportView view(Recommendation recommendation) {

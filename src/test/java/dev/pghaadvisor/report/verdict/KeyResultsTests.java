@@ -8,10 +8,7 @@ import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.document.Brief;
 import dev.pghaadvisor.report.view.Alternatives;
 import dev.pghaadvisor.report.view.ReportView;
-import dev.pghaadvisor.support.Worded;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import static dev.pghaadvisor.support.Sentences.said;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -52,13 +49,6 @@ class KeyResultsTests {
 		return view(answers).tiles().stream().map(ReportView.Tile::wish).toList();
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "read-scaling, now, {margin.requirement}", "drivers, multi-host, {margin.suffices}",
-			"criticality, lab, {margin.clear.simple:4:0}" })
-	void derivesTheMarginFromTheRulesThatFired(String question, String option, @Worded String margin) {
-		assertThat(view(Map.of(question, option)).margin()).isEqualTo(margin);
-	}
-
 	@Test
 	void blockedAdviceHasNoResults() {
 		ReportView view = WRITER.view(Recommendations.blocked());
@@ -71,7 +61,7 @@ class KeyResultsTests {
 	}
 
 	private static ReportView view(Map<String, String> answers) {
-		return WRITER.view(Recommendations.ADVISOR.consult(answers, Map.of()));
+		return WRITER.view(Recommendations.ADVISOR.consult(Recommendations.bare(answers), Map.of()));
 	}
 
 	@Test

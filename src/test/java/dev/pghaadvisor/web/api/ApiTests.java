@@ -127,7 +127,7 @@ class ApiTests {
 	@Test
 	void omitsTheNoticeForRealHosts() {
 		String body = """
-				{"answers": {"replication": "quorum"}, "inventory": {"design": "recommended", "vip": "10.8.0.10/24", "hosts": [{"address": "10.8.0.11"}, {"address": "10.8.0.12"},
+				{"answers": {"backups": "own", "monitoring": "none"}, "inventory": {"vip": "10.8.0.10/24", "hosts": [{"address": "10.8.0.11"}, {"address": "10.8.0.12"},
 					{"address": "10.8.0.13"}]}}""";
 		assertThat(post("advice", body)).bodyJson().extractingPath("$.notices").asArray().isEmpty();
 		assertThat(post("reports", body)).bodyJson().extractingPath("$.notices").asArray().isEmpty();
@@ -242,7 +242,7 @@ class ApiTests {
 
 	@Test
 	void givesAVerdictAndAChangeForEachRequirement() {
-		assertThat(post("advice", "{\"answers\": {\"rpo\": \"zero\"}}")).bodyJson()
+		assertThat(post("advice", "{\"answers\": {\"rpo\": \"zero\", \"without-standby\": \"continue\"}}")).bodyJson()
 			.extractingPath("$.requirements[0]")
 			.asMap()
 			.containsEntry("question", "rpo")

@@ -8,15 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.http.MediaType;
-import org.springframework.test.web.servlet.assertj.MockMvcTester;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.advice.SeededAnswers;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
@@ -24,6 +15,13 @@ import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.support.Sweep;
 import dev.pghaadvisor.web.PagesTest;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.http.MediaType;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -61,12 +59,11 @@ class UnchangedRequestTests {
 		assertThat(wrong).isEmpty();
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "all", "hardware", "none" })
-	void omittedAnswersStayAsRecorded(String derive) throws IOException {
+	@Test
+	void omittedAnswersStayAsRecorded() throws IOException {
 		Map<String, Object> hosts = Recommendations.hosts("", "", "");
-		JsonNode change = diff(Map.of("answers", Map.of("derive", "all", "rto", "minutes"), "inventory", hosts),
-				Map.of("answers", Map.of("derive", derive, "criticality", "lab"), "inventory", hosts));
+		JsonNode change = diff(Map.of("answers", Map.of("rto", "minutes"), "inventory", hosts),
+				Map.of("answers", Map.of("criticality", "lab"), "inventory", hosts));
 		assertThat(change.path("inputs").findValuesAsString("name"))
 			.filteredOn(Recommendations.ADVISOR.questionnaire()::asks)
 			.containsExactly("criticality");
@@ -74,7 +71,7 @@ class UnchangedRequestTests {
 
 	@Test
 	void aHostThatIsAddedLaterStillJoins() throws IOException {
-		Map<String, String> answers = Map.of("derive", "all");
+		Map<String, String> answers = Map.of();
 		assertThat(diff(Map.of("answers", answers, "inventory", Recommendations.hosts("", "", "")),
 				Map.of("answers", answers, "inventory", Recommendations.hosts("", "", "", "")))
 			.toString()).contains("Add db4");

@@ -56,8 +56,10 @@ class EvidencePageTests {
 
 		@Test
 		void theApiSaysWhatWasMeasured() {
-			assertThat(this.mvc.post().uri("/api/v1/advice").contentType(MediaType.APPLICATION_JSON).content("{}"))
-				.hasStatusOk()
+			assertThat(this.mvc.post()
+				.uri("/api/v1/advice")
+				.contentType(MediaType.APPLICATION_JSON)
+				.content("{\"answers\": {\"replication\": \"by-need\"}}")).hasStatusOk()
 				.bodyText()
 				.contains("\"evidence\":\"measured ", " in 5 runs on Debian 13, 2026-11-25");
 		}

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Exhaustive
 class ChangePageTests {
 
-	private static final String RUNNING = "answers: {criticality: business, availability: '99.9'}\ninventory: {design: simple, size: simple-3, entry: keepalived}";
+	private static final String RUNNING = "answers: {criticality: business, availability: '99.9'}\ninventory: {design: simple, size: simple-3, entry: keepalived}\nrulesVersion: earlier";
 
 	@Autowired
 	private MockMvcTester mvc;

@@ -62,27 +62,13 @@ class FilesPagesTests {
 	}
 
 	@Test
-	void highlightsDifferencesFromOtherAnswers() {
-		String config = "/advice/files/hosts/pg1/etc/patroni/config.yml?rto=30s";
-		assertThat(this.mvc.get().uri(config + "&since=")).bodyText()
-			.containsPattern("class=\"changed\">.*<b>ttl</b>")
-			.contains("Differences from your previous answers", "href=\"" + config + "\">Hide them");
-		assertThat(this.mvc.get().uri(config + "&since={same}", "rto=30s")).hasStatusOk()
-			.bodyText()
-			.doesNotContain("class=\"changed\"");
-		assertThat(this.mvc.get().uri(config + "&since={x}", "%zz<script>")).hasStatusOk()
-			.bodyText()
-			.doesNotContain("<script>");
-	}
-
-	@Test
 	void unknownAnswersProduceNoFiles() {
 		assertThat(this.mvc.get().uri("/advice/files/README.md?hosts=bogus&assume-crash=5")).redirectedUrl()
 			.isEqualTo("/advice?hosts=bogus&assume-crash=5");
 		assertThat(this.mvc.get().uri("/advice/raw/README.md?hosts=bogus")).hasStatus(400);
 		assertThat(this.mvc.get().uri("/advice/bundle.zip?hosts=bogus")).hasStatus(400);
 		assertThat(this.mvc.get().uri("/advice/bundle.zip?rop=zero")).as("no question").hasStatus(400);
-		assertThat(this.mvc.get().uri("/advice/bundle.zip?assume-crash=5&since=rpo%3Dzero")).hasStatusOk();
+		assertThat(this.mvc.get().uri("/advice/bundle.zip?assume-crash=5")).hasStatusOk();
 	}
 
 	@Test

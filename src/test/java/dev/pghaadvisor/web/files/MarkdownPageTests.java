@@ -27,8 +27,7 @@ class MarkdownPageTests {
 	}
 
 	private static String html(String markdown) {
-		return MarkdownPage.html(markdown, Set.of("INSTALL.md"),
-				new FileLinks("/files/", "/raw/", "?rpo=zero", "?rpo=zero"));
+		return MarkdownPage.html(markdown, Set.of("INSTALL.md"), new FileLinks("/files/", "/raw/", "?rpo=zero"));
 	}
 
 }

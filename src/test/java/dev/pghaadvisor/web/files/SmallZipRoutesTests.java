@@ -70,7 +70,7 @@ class SmallZipRoutesTests {
 		assertThat(this.mvc.get().uri("/advice/demo?pooler=session")).bodyText().contains(said("demo.differs.pooler"));
 		for (String design : new String[] { "simple", "full" }) {
 			assertThat(this.mvc.get()
-				.uri("/advice/bundle.zip?files=demo&derive=all&design=" + design)
+				.uri("/advice/bundle.zip?files=demo&design=" + design)
 				.exchange()
 				.getResponse()
 				.getHeader(HttpHeaders.CONTENT_DISPOSITION))
@@ -91,11 +91,11 @@ class SmallZipRoutesTests {
 
 	@Test
 	void twoServersAreRefused() {
-		String request = "{\"answers\": {\"hosts\": \"two\"}}";
+		String request = "{\"answers\": {\"hosts\": \"two\", \"backups\": \"own\"}}";
 		assertThat(post("/api/v1/bundle.zip?files=configs", request)).hasStatus(422)
 			.bodyText()
 			.contains(said("small-zip.two-servers"));
-		assertThat(this.mvc.get().uri("/advice/bundle.zip?hosts=two&files=configs")).hasStatus(404);
+		assertThat(this.mvc.get().uri("/advice/bundle.zip?hosts=two&backups=own&files=configs")).hasStatus(404);
 		assertThat(this.mvc.get().uri("/r/" + created(request).path("token").asString() + "/bundle.zip?files=configs"))
 			.hasStatus(404);
 	}

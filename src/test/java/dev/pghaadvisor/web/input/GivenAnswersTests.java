@@ -1,11 +1,5 @@
 package dev.pghaadvisor.web.input;
 
-import java.util.Map;
-
-import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.advice.Recommendations;
-import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.rules.RuleBook;
 import org.junit.jupiter.api.Test;
 
@@ -26,18 +20,6 @@ class GivenAnswersTests {
 		assertThat(given.answers().given()).containsEntry("hosts", "five").containsEntry("rpo", "zero");
 		assertThat(given.replaced()).isEmpty();
 		assertThat(given.canonical()).isFalse();
-	}
-
-	@Test
-	void anOlderFormKeepsItsMirroredStandby() {
-		Advisor advisor = Recommendations.ADVISOR;
-		Map<String, String> form = Recommendations.answers("sites=distant&second-site=by-need&hosts=five");
-		for (int host = 0; host < 3; host++) {
-			form.put("hosts[" + host + "].name", "db" + host);
-			form.put("hosts[" + host + "].address", "192.0.2.11" + host);
-		}
-		ClusterPlan plan = new Drafts(advisor).toStore(MultiValueMap.fromSingleValue(form)).recommendation().plan();
-		assertThat(OtherSite.of(plan).orElseThrow().machines()).hasSize(3);
 	}
 
 }

@@ -81,7 +81,7 @@ class UnusedHostsTests {
 
 	private Draft answering(Map<String, String> fields, String answers) {
 		Map<String, String> form = new HashMap<>(fields);
-		form.put("instead", "/advice?derive=all&" + answers);
+		form.put("instead", "/advice?" + answers);
 		return this.drafts.ofForm(MultiValueMap.fromSingleValue(form));
 	}
 

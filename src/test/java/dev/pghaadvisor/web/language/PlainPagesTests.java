@@ -36,7 +36,7 @@ class PlainPagesTests {
 	private static final List<String> PAGES = List.of("/", "/advisor", "/advisor?step=sla",
 			"/advisor?step=read-scaling", "/advisor?step=failure-tolerance", "/advisor?step=environment", "/advice",
 			"/advice?criticality=revenue", "/advice?hosts=two", "/advice/details", "/advice/hosts", "/advice/demo",
-			"/rules", "/evidence", "/api", "/compare", "/deleted");
+			"/rules", "/evidence", "/api", "/deleted");
 
 	@Autowired
 	private MockMvcTester mvc;
@@ -55,8 +55,8 @@ class PlainPagesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "/advisor", "/advice?derive=all", "/advice?sites=two&derive=all",
-			"/advice?platform=rhel-9", "/advice?network=aws", "/advice/hosts", "/evidence" })
+	@ValueSource(strings = { "/advisor", "/advice", "/advice?sites=two", "/advice?platform=rhel-9",
+			"/advice?network=aws", "/advice/hosts", "/evidence" })
 	void pagesNameNoFieldOrSizeByItsId(String page) throws IOException {
 		String text = NO_PROSE.matcher(this.mvc.get().uri(page).exchange().getResponse().getContentAsString())
 			.replaceAll(" ")

@@ -154,10 +154,10 @@ class TranslationTests {
 	}
 
 	private List<String> pages() {
-		List<String> pages = new ArrayList<>(List.of("/", "/advisor", "/rules", "/evidence", "/api", "/deleted",
-				"/review", "/review/example", "/review/checks/failsafe-off", "/compare?b=read-scaling%3Dnow",
-				"/advice/files/hosts/pg1/etc/patroni/config.yml?since=rto%3D30s", "/advice?assume-crash=often",
-				"/advice?assume-crash=5", "/advisor?workload=huge"));
+		List<String> pages = new ArrayList<>(
+				List.of("/", "/advisor", "/rules", "/evidence", "/api", "/deleted", "/review", "/review/example",
+						"/review/checks/failsafe-off", "/advice/files/hosts/pg1/etc/patroni/config.yml?beside=pg2",
+						"/advice?assume-crash=often", "/advice?assume-crash=5", "/advisor?workload=huge"));
 		this.advisor.questionnaire()
 			.sections()
 			.forEach((section) -> pages.add("/advisor?step=" + section.id() + "&storage=not-sure"));
@@ -172,10 +172,10 @@ class TranslationTests {
 			.filter((page) -> page.startsWith("/advice?"))
 			.map((page) -> page.replace("?", "/details?"))
 			.toList());
-		pages.addAll(List.of("/advice?derive=all", "/advice/hosts?derive=all&sites=two",
+		pages.addAll(List.of("/advice", "/advice/hosts?sites=two",
 				"/advice/hosts?network=aws&existing-data=not-sure&extensions=preloaded", "/advice/hosts?hosts=two",
-				"/advice?derive=all&existing-data=same&hosts=two", "/advice/hosts?derive=all&existing-data=same",
-				"/advice/demo?pooler=session", "/compare?a=hosts%3Done&b=derive%3Dall%26sites%3Dtwo"));
+				"/advice?existing-data=same&hosts=two", "/advice/hosts?existing-data=same",
+				"/advice/demo?pooler=session"));
 		return pages;
 	}
 
@@ -185,10 +185,9 @@ class TranslationTests {
 	 */
 	private List<String> seededAdvice() {
 		Random random = new Random(Long.getLong("advisor.translation.seed", 1));
-		List<String> pages = new ArrayList<>(List.of(advice(Map.of("derive", "all", "hosts", "two")),
-				advice(Map.of("derive", "all", "sites", "two"))));
+		List<String> pages = new ArrayList<>(List.of(advice(Map.of("hosts", "two")), advice(Map.of("sites", "two"))));
 		while (pages.size() < Sweep.cases(20, 150)) {
-			Map<String, String> answers = new HashMap<>(Map.of("derive", "all"));
+			Map<String, String> answers = new HashMap<>();
 			for (Question question : this.advisor.questionnaire().questions()) {
 				if (random.nextInt(4) == 0) {
 					answers.put(question.id(), question.options().get(random.nextInt(question.options().size())).id());

@@ -3,7 +3,9 @@ package dev.pghaadvisor.web.reports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
@@ -67,7 +69,9 @@ class ReportPagesTests {
 			fields.addAll(List.of("vip", "hostList", "virtualRouterId", "applicationCidrs"));
 		}
 		for (String field : fields) {
-			MvcTestResult result = Forms.create(this.mvc, "addresses", "with", field, hostile);
+			MvcTestResult result = field.equals("hostList")
+					? Forms.create(this.mvc, "addresses", "with", "hostRows", "yes", field, hostile)
+					: Forms.create(this.mvc, "addresses", "with", field, hostile);
 			assertThat(result).as(field).hasStatus(400);
 			assertThat(result).bodyText()
 				.contains("aria-invalid=\"true\"", "Nothing was created.")
@@ -163,7 +167,14 @@ class ReportPagesTests {
 
 	@Test
 	void aReportBasedOnOldRulesShowsTheCurrentAdvice() {
-		String path = Forms.create(this.mvc, "addresses", "with").getResponse().getHeader(HttpHeaders.LOCATION);
+		// Today's report counts the stored answers as given, so these are all given.
+		String[] settled = Recommendations.simple()
+			.settled()
+			.entrySet()
+			.stream()
+			.flatMap((answer) -> Stream.of(answer.getKey(), answer.getValue()))
+			.toArray(String[]::new);
+		String path = Forms.create(this.mvc, settled).getResponse().getHeader(HttpHeaders.LOCATION);
 		assertThat(this.mvc.get().uri(path)).bodyText().doesNotContain("What has changed since");
 		this.database.sql("update report set rules_version = 'older' where token = ?")
 			.param(path.substring("/r/".length()))
@@ -271,9 +282,7 @@ class ReportPagesTests {
 
 	@Test
 	void anOlderReportShowsWhatItCarriesOverAndCanDeriveItAgain() {
-		String path = Forms.create(this.mvc, "criticality", "lab", "derive", "all")
-			.getResponse()
-			.getHeader(HttpHeaders.LOCATION);
+		String path = Forms.create(this.mvc, "criticality", "lab").getResponse().getHeader(HttpHeaders.LOCATION);
 		this.database.sql("update report set entered = null where token = ?")
 			.param(path.substring("/r/".length()))
 			.update();

@@ -102,7 +102,7 @@ class ReviewPagesTests {
 		String reviewed = FactsCode.PARAMETER + "=" + FactsCode.write(Reviews.of(PASTE).existing());
 		assertThat(this.mvc.get().uri("/review/example")).bodyText().contains(reviewed);
 		for (String page : List.of("/advisor", "/advice")) {
-			assertThat(this.mvc.get().uri(page + "?derive=all&rpo=zero&" + reviewed)).hasStatusOk()
+			assertThat(this.mvc.get().uri(page + "?rpo=zero&" + reviewed)).hasStatusOk()
 				.bodyText()
 				.contains("Your cluster lacks", "Data loss: missed.", reviewed)
 				.doesNotContain("was ignored");

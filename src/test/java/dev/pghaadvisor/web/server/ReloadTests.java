@@ -25,13 +25,12 @@ class ReloadTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "/advisor", "/advice", "/advice/hosts", "/advice/details", "/advice/demo" })
 	void aRepeatedPostKeepsItsBodyAndIgnoresItsQuery(String route) throws IOException {
-		String page = unchunked(Wire.get(this.port, "/advice?derive=all", "Accept: text/html", "127.0.0.71"));
-		String body = "derive=all&cluster=typed&_csrf="
-				+ all("name=\"_csrf\" value=\"([^\"]+)", page).findFirst().orElseThrow();
+		String page = unchunked(Wire.get(this.port, "/advice", "Accept: text/html", "127.0.0.71"));
+		String body = "cluster=typed&_csrf=" + all("name=\"_csrf\" value=\"([^\"]+)", page).findFirst().orElseThrow();
 		String headers = "Cookie: " + all("Set-Cookie: ([^;]+)", page).collect(Collectors.joining("; "))
 				+ "\r\nContent-Type: application/x-www-form-urlencoded\r\nContent-Length: " + body.length();
-		assertThat(unchunked(Wire.send(this.port, "POST", route + "?derive=all&cluster=fromurl&database=fromurl",
-				headers, body, "127.0.0.71")))
+		assertThat(unchunked(
+				Wire.send(this.port, "POST", route + "?cluster=fromurl&database=fromurl", headers, body, "127.0.0.71")))
 			.startsWith("HTTP/1.1 200")
 			.contains("cluster=typed")
 			.doesNotContain("fromurl");

@@ -62,7 +62,7 @@ class RequestLimitsTests {
 	@ParameterizedTest
 	@CsvSource({ "GET, /rules, 6000", "POST, /api/v1/advice, 6000", "GET, /advice, 2000",
 			"GET, /%61dvice/raw/README.md, 2000", "POST, /api/v1/bundle.zip, 2000", "GET, /r/token, 2000",
-			"GET, /compare, 600", "POST, /reports, 600", "POST, /api/v1/reports, 600" })
+			"POST, /reports, 600", "POST, /api/v1/reports, 600" })
 	void expensiveRequestsAreRateLimitedSooner(String method, String path, int most)
 			throws ServletException, IOException {
 		int answered = 0;

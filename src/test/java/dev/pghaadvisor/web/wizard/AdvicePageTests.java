@@ -27,9 +27,7 @@ class AdvicePageTests {
 
 	@Test
 	void omitsUntouchedDefaultsFromTheUrl() {
-		MvcTestResult result = this.mvc.get()
-			.uri("/advice?criticality=lab&workload=medium&preselected=workload")
-			.exchange();
+		MvcTestResult result = this.mvc.get().uri("/advice?criticality=lab&sites=one&preselected=sites").exchange();
 		assertThat(result).hasStatus3xxRedirection();
 		assertThat(result).redirectedUrl().isEqualTo("/advice?criticality=lab");
 		assertThat(this.mvc.get().uri("/advice?criticality=lab")).hasStatusOk();
@@ -50,9 +48,6 @@ class AdvicePageTests {
 		assertThat(this.mvc.get().uri(address)).bodyText()
 			.contains("can list several hosts.</span>")
 			.doesNotContainPattern("several hosts[.]</span>.*The requirement");
-		assertThat(this.mvc.get().uri(address + "&drivers=single-host")).bodyText()
-			.as("behind a load balancer, these answers still get HAProxy")
-			.doesNotContain("run a load balancer.");
 		assertThat(this.mvc.get().uri("/advice?criticality=internal&rto=60s")).bodyText()
 			.contains("you read from replicas.</span>")
 			.doesNotContainPattern("you read from replicas[.]</span>.*In return");
@@ -68,16 +63,16 @@ class AdvicePageTests {
 
 	@Test
 	void eachTopicLinksToItsQuestionsWithTheSameAnswers() {
-		assertThat(this.mvc.get().uri("/advice?rpo=zero&derive=all&databaseSizeGb=70")).bodyText()
+		assertThat(this.mvc.get().uri("/advice?rpo=zero&databaseSizeGb=70")).bodyText()
 			.containsPattern("href=\"/advisor[?](?=[^\"]*rpo=zero)(?=[^\"]*databaseSizeGb=70)[^\"]*#topic-sla\"");
 		assertThat(this.mvc.get().uri("/advisor?rpo=zero")).bodyText().contains("id=\"topic-sla\"");
 	}
 
 	@Test
 	void offersTheSmallZipAndSaysWhatItLacks() {
-		assertThat(this.mvc.get().uri("/advice/hosts?sites=two&derive=all")).bodyText()
+		assertThat(this.mvc.get().uri("/advice/hosts?sites=two")).bodyText()
 			.containsSubsequence("zip-configs\"", "id=\"about-zip-configs\"", said("verdict.sites.one"));
-		assertThat(this.mvc.get().uri("/advice/hosts?hosts=two")).bodyText()
+		assertThat(this.mvc.get().uri("/advice/hosts?hosts=two&backups=own")).bodyText()
 			.contains(said("small-zip.two-servers"))
 			.doesNotContain("zip-configs");
 	}
@@ -166,10 +161,10 @@ class AdvicePageTests {
 
 	@Test
 	void linksToItsDetailsInsteadOfSendingThem() {
-		MvcTestResult page = this.mvc.get().uri("/advice?derive=all").exchange();
+		MvcTestResult page = this.mvc.get().uri("/advice").exchange();
 		assertThat(page.getResponse().getContentAsByteArray().length).isLessThan(55_000);
-		MvcTestResult details = this.mvc.get().uri("/advice/details?derive=all").exchange();
-		assertThat(page).bodyText().contains("href=\"/advice/details?derive=all\"").doesNotContain("class=\"tabs\"");
+		MvcTestResult details = this.mvc.get().uri("/advice/details").exchange();
+		assertThat(page).bodyText().contains("href=\"/advice/details\"").doesNotContain("class=\"tabs\"");
 		for (String anchor : List.of("failures", "sizes", "ports", "settings", "answers")) {
 			assertThat(details).bodyText().contains("id=\"" + anchor + "\"");
 		}
@@ -197,6 +192,7 @@ class AdvicePageTests {
 				.param("hosts[" + host + "].address", "10.8.0.1" + host);
 		}
 		return request.param("vip", "10.8.0.100/24")
+			.param("backups", "own")
 			.param("addresses", "example")
 			.param("assume-crash", "5")
 			.exchange();
@@ -204,28 +200,20 @@ class AdvicePageTests {
 
 	@Test
 	void aRecordingReplacesTheUsualTime() {
-		assertThat(this.mvc.get().uri("/advice?derive=all")).bodyText()
+		assertThat(this.mvc.get().uri("/advice")).bodyText()
 			.containsPattern("You switch over</th><td>\\d+–\\d+\\hs [(]measured[)]</td><td>\\d+\\hs</td>");
-		assertThat(this.mvc.get().uri("/advice/details?derive=all")).bodyText()
+		assertThat(this.mvc.get().uri("/advice/details")).bodyText()
 			.doesNotContainPattern("(?i)pgBackRest [^<]*</li>(<li>[^<]*</li>)*<li>These runs had no pooler, backups");
 	}
 
 	@Test
 	void typedAssumptionsReachTheRisksAndTheRemedies() {
 		assertThat(this.mvc.get()
-			.uri("/advice?derive=all&availability=99.99&assume-two-hosts-minutes=30&assume-disk-full-minutes=30"))
-			.bodyText()
+			.uri("/advice?availability=99.99&assume-two-hosts-minutes=30&assume-disk-full-minutes=30")).bodyText()
 			.contains(said("decision.score", 6, 6))
 			.doesNotContain("Missed");
-		assertThat(this.mvc.get().uri("/advice?derive=all&assume-disk-full=2")).bodyText()
+		assertThat(this.mvc.get().uri("/advice?assume-disk-full=2")).bodyText()
 			.containsPattern("name=\"instead\" value=\"[^\"]*assume-disk-full=2\"");
-	}
-
-	@Test
-	void labelsTheDefaultsOfEarlierReleases() {
-		assertThat(this.mvc.get().uri("/advice")).bodyText()
-			.containsPattern("id=\"earlier-defaults\".*value=\"/advice[?]derive=all\"");
-		assertThat(this.mvc.get().uri("/advice?derive=all")).bodyText().doesNotContain("earlier-defaults");
 	}
 
 }

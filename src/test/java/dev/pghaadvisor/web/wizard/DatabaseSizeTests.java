@@ -26,14 +26,12 @@ class DatabaseSizeTests {
 
 	@Test
 	void aTypedSizeReachesTheOrderTheLinksAndTheReport() {
-		assertThat(this.mvc.get().uri("/advice").param("derive", "all").param("databaseSizeGb", " 1,5 TB"))
-			.hasRedirectedUrl("/advice?derive=all&databaseSizeGb=1536");
-		assertThat(this.mvc.get().uri("/advice?derive=all&databaseSizeGb=1536")).bodyText()
+		assertThat(this.mvc.get().uri("/advice").param("databaseSizeGb", " 1,5 TB"))
+			.hasRedirectedUrl("/advice?databaseSizeGb=1536");
+		assertThat(this.mvc.get().uri("/advice?databaseSizeGb=1536")).bodyText()
 			.contains("4090\u00a0GB of disk", "name=\"databaseSizeGb\" value=\"1536\"")
 			.containsPattern("name=\"instead\" value=\"[^\"]*&amp;databaseSizeGb=1536");
-		String report = Forms.create(this.mvc, "derive", "all", "databaseSizeGb", "1536")
-			.getResponse()
-			.getHeader("Location");
+		String report = Forms.create(this.mvc, "databaseSizeGb", "1536").getResponse().getHeader("Location");
 		assertThat(this.mvc.get().uri(report)).bodyText()
 			.contains("for your 1536\u00a0GB of data")
 			.containsSubsequence("formaction=\"/advisor\"", "name=\"databaseSizeGb\" value=\"1536\"");
@@ -61,8 +59,7 @@ class DatabaseSizeTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "version=2, small", "version=2&workload=medium, medium", "version=2&databaseSizeGb=900, large",
-			"derive=all, medium", "version=2&size=simple-3, medium" })
+	@CsvSource({ "'', small", "workload=medium, medium", "databaseSizeGb=900, large", "size=simple-3, medium" })
 	void onlyANewLabWithoutASizeIsSmall(String query, String size) {
 		assertThat(this.mvc.get().uri("/advice/raw/answers.yaml?criticality=lab&" + query)).bodyText()
 			.contains("workload: " + size);
@@ -70,26 +67,25 @@ class DatabaseSizeTests {
 
 	@Test
 	void aLabsPagesSuggestTheSmallestSizeAndNoInstaller() {
-		assertThat(this.mvc.get().uri("/advisor?step=all&criticality=lab&derive=all")).bodyText()
-			.contains("Suggested: Under 50");
-		assertThat(this.mvc.get().uri("/advice?criticality=lab&derive=all")).bodyText()
+		assertThat(this.mvc.get().uri("/advisor?step=all&criticality=lab")).bodyText().contains("Suggested: Under 50");
+		assertThat(this.mvc.get().uri("/advice?criticality=lab")).bodyText()
 			.contains("155\u00a0GB of disk", said("step.unpack"))
 			.doesNotContain("ansible-playbook");
 	}
 
 	@Test
 	void anEmptyFieldIsNoSize() {
-		assertThat(this.mvc.get().uri("/advice?derive=all&databaseSizeGb=")).hasRedirectedUrl("/advice?derive=all");
+		assertThat(this.mvc.get().uri("/advice?databaseSizeGb=")).hasRedirectedUrl("/advice");
 	}
 
 	@Test
 	void aWrongSizeStaysInItsFieldAndTheNoticeSaysWhatToEnter() {
-		assertThat(this.mvc.get().uri("/advisor?derive=all&databaseSizeGb=huge")).bodyText()
+		assertThat(this.mvc.get().uri("/advisor?databaseSizeGb=huge")).bodyText()
 			.contains("value=\"huge\"", "is not a number", said("size.ignored"));
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "derive=all, 500", "derive=all&criticality=lab, 50", "criticality=lab, 500", "workload=large, 1000" })
+	@CsvSource({ "'', 500", "criticality=lab, 50", "workload=large, 1000" })
 	void theSizeIsOneFieldWhoseHintHasTheAssumedSize(String query, int gigabytes) {
 		assertThat(this.mvc.get().uri("/advisor?" + query)).bodyText()
 			.containsPattern("leave it empty, we plan for " + gigabytes + "\\hGB")

@@ -38,8 +38,9 @@ class HostTableTests {
 	private MvcTestResult paste(String text, String... more) {
 		return Forms.create(this.mvc,
 				Stream
-					.concat(Stream.of("criticality", "internal", "addresses", "with", "vip", "10.8.0.100", "hostList",
-							text), Stream.of(more))
+					.concat(Stream.of(more),
+							Stream.of("criticality", "internal", "backups", "own", "addresses", "with", "vip",
+									"10.8.0.100", "hostRows", "yes", "hostList", text))
 					.toArray(String[]::new));
 	}
 
@@ -61,11 +62,9 @@ class HostTableTests {
 
 	@Test
 	void anEmptyFormShowsTheInterfaceThatItsFilesGet() {
-		assertThat(this.mvc.get().uri("/advice/hosts?derive=all")).bodyText()
+		assertThat(this.mvc.get().uri("/advice/hosts")).bodyText()
 			.containsSubsequence("id=\"databaseMemoryGb\"", "id=\"optional\"", "id=\"interface\"", "Default: auto")
 			.doesNotContain("Default: eth0");
-		assertThat(Forms.post(this.mvc, "/advice/files", "derive", "all", "version", "2")).redirectedUrl()
-			.contains("version=2");
 	}
 
 	private MvcTestResult submit(Map<String, String> fields) {
@@ -129,9 +128,11 @@ class HostTableTests {
 	}
 
 	@Test
-	void aPlainListAndAProgramNeedNoSecondStep() throws IOException {
-		assertThat(paste("a 10.8.0.1\nb 10.8.0.2\nc 10.8.0.3", "confirmHosts", "yes")).hasStatus(303);
-		assertThat(file(paste(INVENTORY), "answers.yaml")).contains("size: full-5");
+	void aPlainListNeedsNoSecondStep() throws IOException {
+		assertThat(paste("a 10.8.0.1\nb 10.8.0.2\nc 10.8.0.3", "confirmHosts", "yes", "hosts[0].name", "",
+				"hosts[0].roles", "postgresql, etcd", "hosts[1].name", "", "hosts[1].roles", "postgresql, etcd",
+				"hosts[2].name", "", "hosts[2].roles", "postgresql, etcd"))
+			.hasStatus(303);
 	}
 
 	@Test
@@ -144,7 +145,7 @@ class HostTableTests {
 	void theQuestionsAndTheirUpdatesShowTheTypedHosts() throws IOException {
 		Map<String, String> rows = fields(
 				paste("a 10.8.0.1\nb 10.8.0.2\nc 10.8.0.3\nvm4 10.8.0.4", "confirmHosts", "yes"));
-		rows.put("design", "recommended");
+		rows.putAll(Map.of("backups", "own", "replication", "by-need"));
 		MultiValueMap<String, String> form = MultiValueMap.fromSingleValue(rows);
 		Supplier<MockMvcTester.MockMvcRequestBuilder> post = () -> this.mvc.post()
 			.contentType(MediaType.APPLICATION_FORM_URLENCODED)
@@ -158,9 +159,9 @@ class HostTableTests {
 			.uri("/advisor")
 			.param("rto", "30s")
 			.header("HX-Request", "true")
-			.header("HX-Current-URL", "/advisor?derive=none")
+			.header("HX-Current-URL", "/advisor?backups=own&replication=by-need")
 			.exchange();
-		assertThat(update).hasHeader("HX-Replace-Url", "/advisor?rto=30s")
+		assertThat(update).hasHeader("HX-Replace-Url", "/advisor?rto=30s&replication=by-need&backups=own")
 			.bodyText()
 			.contains(said("opening.hosts.simple"), ">vm4<", "“30 seconds” leaves")
 			.doesNotContain("<html", "→ 4 hosts");

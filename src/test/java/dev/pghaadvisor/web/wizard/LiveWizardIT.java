@@ -54,7 +54,7 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(page.url()).doesNotContain("availability");
 		answer(page, "availability-99\\.9");
 		assertThat(page.locator("#result")).containsText("Missed: Availability");
-		assertThat(page.url()).endsWith("/advisor?availability=99.9&team=none&derive=all");
+		assertThat(page.url()).endsWith("/advisor?availability=99.9&team=none");
 	}
 
 	@Test

@@ -98,21 +98,17 @@ class PreviewTests {
 
 	@Test
 	void theScriptZipStatesAnOutageThatDiffersFromTheReport() {
-		assertThat(this.mvc.get().uri("/advice/hosts?derive=all")).bodyText()
+		assertThat(this.mvc.get().uri("/advice/hosts")).bodyText()
 			.containsOnlyOnce("A failover takes about")
 			.containsPattern("The script zip installs[^<]*about 32 s, not the report’s 29 s");
-		assertThat(this.mvc.get().uri("/advice/hosts?derive=all&hosts=one")).bodyText()
+		assertThat(this.mvc.get().uri("/advice/hosts?hosts=one")).bodyText()
 			.contains("The script zip installs")
 			.doesNotContain("A failover takes about");
 	}
 
 	/** Submits step three's form for these answers, after typing into it. */
 	private MvcTestResult post(String route, String answers, String typed) throws IOException {
-		String page = this.mvc.get()
-			.uri("/advice/hosts?derive=all&" + answers)
-			.exchange()
-			.getResponse()
-			.getContentAsString();
+		String page = this.mvc.get().uri("/advice/hosts?" + answers).exchange().getResponse().getContentAsString();
 		MultiValueMap<String, String> form = new LinkedMultiValueMap<>();
 		INPUT.matcher(page.substring(page.indexOf("<form class=\"inventory\""), page.indexOf("</main>")))
 			.results()

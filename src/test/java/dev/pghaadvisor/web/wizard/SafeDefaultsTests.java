@@ -52,40 +52,22 @@ class SafeDefaultsTests {
 	}
 
 	@Test
-	void theWizardSuggestsBackupsAboveLabAndRequestsKeepTheReleasedDefaults() {
+	void theWizardSuggestsBackupsAboveLab() {
 		assertThat(this.mvc.get().uri("/advisor")).bodyText()
 			.contains("Suggested: Backup host", "We already have backups");
-		assertThat(this.mvc.get().uri("/advisor?criticality=lab&derive=all")).bodyText()
-			.contains("Suggested: No backups");
-		assertThat(answersFile("routing=pooling")).contains("backups: none", "pooler: none", "databaseMemoryGb: 12");
-		assertThat(answersFile("routing=pooling&workload=small&derive=all"))
-			.contains("backups: host", "pooler: transaction", "databaseCores: 2")
-			.doesNotContain("derive");
-		assertThat(answersFile("backups=none&derive=all")).contains("backups: none");
-	}
-
-	@Test
-	void theApiDerivesAnswersOnRequest() {
-		assertThat(this.mvc.post()
-			.uri("/api/v1/advice")
-			.contentType(MediaType.APPLICATION_JSON)
-			.content("{\"answers\": {\"workload\": \"large\", \"derive\": \"all\"}}")).bodyText()
-			.contains("\"databaseMemoryGb\":64", "backupHostAddress");
-		assertThat(this.mvc.post()
-			.uri("/api/v1/advice")
-			.contentType(MediaType.APPLICATION_JSON)
-			.content("{\"answers\": {\"derive\": \"yes\"}}")).hasStatus(400).bodyText().contains("hardware");
+		assertThat(this.mvc.get().uri("/advisor?criticality=lab")).bodyText().contains("Suggested: No backups");
+		assertThat(answersFile("routing=pooling&workload=small")).contains("backups: host", "pooler: transaction",
+				"databaseCores: 2");
+		assertThat(answersFile("backups=none")).contains("backups: none");
 	}
 
 	@Test
 	void aDerivedAnswerIsShownAsAssumedAndNeverDecidesTheDesign() {
 		assertThat(this.mvc.get()
-			.uri(Forms.create(this.mvc, "criticality", "internal", "derive", "all")
-				.getResponse()
-				.getHeader(HttpHeaders.LOCATION)))
+			.uri(Forms.create(this.mvc, "criticality", "internal").getResponse().getHeader(HttpHeaders.LOCATION)))
 			.bodyText()
 			.contains("<strong>Internal tool</strong>", ", Outages under an hour,", "the others are our defaults");
-		Answers wizard = Answers.of(this.advisor.questionnaire(), Map.of("derive", "all"));
+		Answers wizard = Answers.of(this.advisor.questionnaire(), Map.of());
 		assertThat(this.advisor.ruleBook()
 			.rules()
 			.stream()
@@ -115,8 +97,7 @@ class SafeDefaultsTests {
 				// Without automatic failover, no outage limit can be met.
 				.filter((option) -> !(prompt.question().equals("hosts") && List.of("one", "two").contains(option.id())))
 				.forEach((option) -> assertThat(
-						this.advisor.consult(Map.of(prompt.question(), option.id(), "derive", "all"), Map.of())
-							.warnings())
+						this.advisor.consult(Map.of(prompt.question(), option.id()), Map.of()).warnings())
 					.as(option.id())
 					.extracting(Finding::rule)
 					.doesNotContain("rto-not-met")));
@@ -124,22 +105,21 @@ class SafeDefaultsTests {
 
 	@Test
 	void aPageItsFormAndItsFilesUseTheSameHardware() {
-		assertThat(this.mvc.get().uri("/advice?workload=large")).bodyText()
-			.contains("64\u00a0GB of RAM", "name=\"derive\" value=\"hardware\"");
+		assertThat(this.mvc.get().uri("/advice?workload=large")).bodyText().contains("64\u00a0GB of RAM");
 		assertThat(this.mvc.get().uri("/advice/hosts?workload=large")).bodyText()
 			.contains("name=\"databaseMemoryGb\" value=\"\"")
 			.containsPattern("id=\"databaseMemoryGb-hint\".*Default: 64<")
 			.doesNotContain("placeholder");
-		assertThat(answersFile("workload=large&derive=hardware")).contains("databaseMemoryGb: 64", "backups: none");
+		assertThat(answersFile("workload=large")).contains("databaseMemoryGb: 64");
 	}
 
 	@Test
 	void threeHostsWithoutABackupTargetGetFilesAndTheRiskBesideTheVerdict() {
-		assertThat(Forms.create(this.mvc, "derive", "all", "hostList", HOSTS, "vip", "10.8.0.10")).hasStatus(400)
+		assertThat(Forms.create(this.mvc, "hostRows", "yes", "hostList", HOSTS, "vip", "10.8.0.10")).hasStatus(400)
 			.bodyText()
 			.contains(said("backups.elsewhere"), "id=\"about-backups\"");
 		String report = Forms
-			.create(this.mvc, "derive", "all", "backups", "none", "hostList", HOSTS, "vip", "10.8.0.10")
+			.create(this.mvc, "backups", "none", "hostRows", "yes", "hostList", HOSTS, "vip", "10.8.0.10")
 			.getResponse()
 			.getHeader(HttpHeaders.LOCATION);
 		assertThat(this.mvc.get().uri(report)).bodyText()

@@ -61,7 +61,7 @@ class ShortWizardTests {
 	void aHostLimitUnfoldsTheQuestionOnBackups() {
 		String unfolded = "(?s)<details class=\"answer-line\" open=\"open\">\\s*<summary><span>Backups";
 
-		assertThat(this.mvc.get().uri("/advisor?hosts=three&derive=all")).bodyText().containsPattern(unfolded);
+		assertThat(this.mvc.get().uri("/advisor?hosts=three")).bodyText().containsPattern(unfolded);
 		assertThat(this.mvc.get().uri("/advisor")).bodyText().doesNotContainPattern(unfolded);
 	}
 
@@ -79,17 +79,15 @@ class ShortWizardTests {
 	}
 
 	@Test
-	void onlyLinksThatAskForItDeriveAnswers() {
-		assertThat(this.mvc.get().uri("/advisor?criticality=lab&rto=derived")).redirectedUrl()
-			.isEqualTo("/advisor?criticality=lab&rto=hour");
-		assertThat(this.mvc.get().uri("/advisor?criticality=revenue&availability=derived")).redirectedUrl()
-			.isEqualTo("/advisor?criticality=revenue&availability=99.95");
+	void aSuggestionIsSelectedAndStaysOutOfTheLink() {
+		assertThat(this.mvc.get().uri("/advisor?criticality=lab&rto=derived"))
+			.hasRedirectedUrl("/advisor?criticality=lab");
 		assertThat(this.mvc.get().uri("/advisor")).bodyText().doesNotContain("availability-derived");
-		assertThat(this.mvc.get().uri("/advisor?criticality=lab&derive=all")).bodyText()
-			.contains("name=\"rto\" value=\"derived\" checked");
 		assertThat(this.mvc.get().uri("/advisor?criticality=lab")).bodyText()
-			.contains("name=\"rto\" value=\"60s\" checked");
-		assertThat(this.mvc.get().uri("/advisor?size=simple-3")).bodyText().doesNotContain("value=\"derived\"");
+			.contains("name=\"rto\" value=\"derived\" checked");
+		assertThat(this.mvc.get().uri("/advisor?size=simple-3&rto=60s")).bodyText()
+			.as("a running cluster keeps its answer")
+			.doesNotContain("rto-derived");
 	}
 
 	@Test
@@ -108,7 +106,7 @@ class ShortWizardTests {
 		assertThat(all)
 			.filteredOn((answers) -> !layout(answers).equals(layout(answers.with(questionnaire.prompts()
 				.stream()
-				.filter((prompt) -> prompt.derive().filter((way) -> way.onRequest().isEmpty()).isPresent())
+				.filter((prompt) -> prompt.derive().isPresent())
 				.collect(Collectors.toMap(Prompt::question, (prompt) -> prompt.derived(answers)))))))
 			.map(Answers::given)
 			.isEmpty();
@@ -117,8 +115,8 @@ class ShortWizardTests {
 	@Test
 	void derivesSubnetsFromPastedHosts() {
 		String report = Forms
-			.create(this.mvc, "addresses", "with", "hostList", "a 10.8.0.11/22\nb 10.8.1.12\nc 10.8.2.13", "vip",
-					"10.8.0.10")
+			.create(this.mvc, "addresses", "with", "backups", "own", "hostRows", "yes", "hostList",
+					"a 10.8.0.11/22\nb 10.8.1.12\nc 10.8.2.13", "vip", "10.8.0.10")
 			.getResponse()
 			.getHeader(HttpHeaders.LOCATION);
 
@@ -130,9 +128,11 @@ class ShortWizardTests {
 	void reportsAllErrorsTogetherAndKeepsTheInput() {
 		String text = "a 10.8.0.11\na 10.8.0.12\nc 10.8.0.300";
 
-		assertThat(Forms.create(this.mvc, "hostList", text, "vip", "", "databaseMemoryGb", "much")).hasStatus(400)
+		assertThat(Forms.create(this.mvc, "backups", "own", "hostRows", "yes", "hostList", text, "vip", "",
+				"databaseMemoryGb", "much"))
+			.hasStatus(400)
 			.bodyText()
-			.contains(text, "Host 2: a is already used", "Host 3: Enter",
+			.contains("value=\"10.8.0.300\"", "hosts-1-name-error", "hosts-2-address-error",
 					"Virtual IP: Enter an unused address in 10.8.0.0/24", "databaseMemoryGb-error");
 	}
 

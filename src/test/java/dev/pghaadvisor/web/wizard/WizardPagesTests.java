@@ -146,7 +146,7 @@ class WizardPagesTests {
 
 	@Test
 	void anUpdateRedrawsOnlyTheQuestionsThatChanged() {
-		assertThat(live("/advisor?criticality=lab&derive=all", "/advisor")).bodyText()
+		assertThat(live("/advisor?criticality=lab", "/advisor")).bodyText()
 			.contains("id=\"now-rto\"", "id=\"suggested-backups\"")
 			.doesNotContain("id=\"now-work\"");
 	}
@@ -195,8 +195,7 @@ class WizardPagesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "/advisor?", "/advice?", "/rules?", "/evidence?", "/api?", "/advice/files/README.md?",
-			"/compare?b=rto%3D30s&a=" })
+	@ValueSource(strings = { "/advisor?", "/advice?", "/rules?", "/evidence?", "/api?", "/advice/files/README.md?" })
 	void linksToOtherPagesKeepTheAnswers(String page) {
 		String answers = "criticality=revenue&assume-crash=3";
 		String address = page + (page.endsWith("=") ? answers.replace("=", "%3D").replace("&", "%26") : answers);
@@ -212,14 +211,12 @@ class WizardPagesTests {
 
 	@Test
 	void oneButtonTakesTheOtherDesignWhereItIsPossible() {
-		assertThat(this.mvc.get().uri("/advice?derive=all")).bodyText()
-			.contains(said("decision.score", 6, 6), "value=\"/advice?derive=all&amp;design=simple\"",
-					"name=\"design\" value=\"recommended\"");
-		assertThat(this.mvc.get().uri("/advice?derive=all&design=simple")).bodyText()
+		assertThat(this.mvc.get().uri("/advice")).bodyText()
+			.contains(said("decision.score", 6, 6), "value=\"/advice?design=simple\"");
+		assertThat(this.mvc.get().uri("/advice?design=simple")).bodyText()
 			.contains(said("opening.chosen.simple"), "name=\"design\" value=\"simple\"")
 			.doesNotContain("was ignored");
-		assertThat(this.mvc.get().uri("/advice/raw/answers.yaml?derive=all&design=simple")).bodyText()
-			.contains("size: simple-3");
+		assertThat(this.mvc.get().uri("/advice/raw/answers.yaml?design=simple")).bodyText().contains("size: simple-3");
 		assertThat(this.mvc.get().uri("/advice?routing=advanced")).bodyText().doesNotContain("design=simple");
 	}
 

@@ -262,7 +262,6 @@ if [ ! -d "$claim" ]; then
 		/etc/systemd/system/pg-ha-metrics.service \
 		/etc/systemd/system/pg-ha-metrics.timer \
 		/usr/local/sbin/pg-ha-backup \
-		/usr/local/lib/pg-ha/repository.py \
 		/etc/pgbackrest/conf.d/secrets.conf \
 		/etc/pgbackrest/pgbackrest.conf \
 		/etc/pgbackrest/own.pem \

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Evaluation;
@@ -26,14 +28,17 @@ import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.support.Sweep;
+import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
+import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.TypedInventory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -46,9 +51,9 @@ import static dev.pghaadvisor.support.Sentences.said;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/** Version 2 of the API and of the command line means what the wizard means. */
+/** A link, the API and the command line mean what the wizard means. */
 @PagesTest
-class VersionTwoTests {
+class OneMeaningTests {
 
 	private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -65,13 +70,74 @@ class VersionTwoTests {
 	private Path folder;
 
 	@Test
+	void seededAnswersGiveOneZipOnEveryWayInWithOrWithoutAVersion() throws IOException {
+		Random random = SeededAnswers.random(20270105);
+		int left = Sweep.cases(3, 60);
+		while (left > 0) {
+			Map<String, String> answers = SeededAnswers.next(random);
+			if (this.advisor.evaluate(answers, Map.of()).plan() == null) {
+				continue;
+			}
+			left--;
+			String link = "/advice/bundle.zip?" + GivenAnswers.query(answers);
+			byte[] wizard = Forms
+				.post(this.mvc, "/advice/bundle.zip",
+						clicked(answers).entrySet()
+							.stream()
+							.flatMap((field) -> Stream.of(field.getKey(), field.getValue()))
+							.toArray(String[]::new))
+				.getResponse()
+				.getContentAsByteArray();
+			assertThat(wizard).startsWith('P', 'K');
+			assertThat(List.of(get(link), get(link + "&version=2"))).as("links of %s", answers)
+				.allMatch((zip) -> Arrays.equals(zip, wizard));
+			for (Map<String, Object> request : List.<Map<String, Object>>of(Map.of("answers", answers),
+					Map.of("answers", answers, "version", 2))) {
+				assertThat(send("bundle.zip", request)).as("API for %s", request).isEqualTo(wizard);
+				assertThat(written(request)).as("command line for %s", request).isEqualTo(wizard);
+			}
+		}
+	}
+
+	@Test
+	void aMissionCriticalDatabaseIsProtectedWithoutAnotherAnswer() throws IOException {
+		ClusterPlan plan = file(Map.of("answers", Map.of("criticality", "mission-critical"))).advise(this.advisor)
+			.recommendation()
+			.plan();
+
+		assertThat(plan.synchronous().strict()).isTrue();
+		assertThat(plan.shape().addOns().backedUp()).isTrue();
+		assertThat(plan.shape().addOns().monitoring()).isTrue();
+		assertThat(plan.record()).containsEntry("interface", "auto");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "none", "hardware", "all" })
+	void deriveIsAnUnknownQuestionEverywhere(String mode) {
+		Map<String, Object> request = Map.of("answers", Map.of("derive", mode));
+
+		assertThat(post("advice", request).at("/errors/0/field").asString()).isEqualTo("answers.derive");
+		assertThat(this.mvc.get().uri("/advice/bundle.zip?derive=" + mode)).hasStatus(400);
+		assertThat(this.mvc.get().uri("/advice?derive=" + mode)).bodyText().contains("derive&quot; doesn&#39;t exist");
+		assertThatThrownBy(() -> file(request).advise(this.advisor)).hasMessageContaining("answers.derive");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "/", "/advisor?rpo=zero", "/advice?hosts=two", "/advice/hosts?rpo=zero", "/advice/details",
+			"/evidence", "/rules" })
+	void linksAndFormsOnlyCarryWhatTheUserChose(String page) {
+		assertThat(this.mvc.get().uri(page)).hasStatusOk()
+			.bodyText()
+			.doesNotContainPattern("(derive|version)(=|%3D)|name=.(derive|version)\"");
+	}
+
+	@Test
 	void seededAnswersGiveOneClusterWithAndWithoutTheRecommendedHosts() throws IOException {
 		Random random = SeededAnswers.random(20270111);
 		List<String> wrong = new ArrayList<>();
 		int left = Sweep.cases(3, 25);
 		while (left > 0) {
 			Map<String, String> answers = SeededAnswers.next(random);
-			answers.remove("derive");
 			Draft wizard = this.drafts.ofLink(MultiValueMap.fromSingleValue(clicked(answers)));
 			if (wizard.recommendation().hasBundle()) {
 				left--;
@@ -91,7 +157,7 @@ class VersionTwoTests {
 		Set<String> outlines = new TreeSet<>(List.of(outline(advised), outline(typed)));
 		Set<Synchronous> modes = new HashSet<>(List.of(advised.plan().synchronous(), typed.plan().synchronous()));
 		for (Map<String, Object> inventory : List.of(Map.<String, Object>of(), hosts)) {
-			Map<String, Object> request = Map.of("version", 2, "answers", answers, "inventory", inventory);
+			Map<String, Object> request = Map.of("answers", answers, "inventory", inventory);
 			Recommendation printed = file(request).advise(this.advisor).recommendation();
 			JsonNode sent = post("advice", request);
 			outlines.addAll(List.of(outline(printed), outline(sent)));
@@ -112,7 +178,7 @@ class VersionTwoTests {
 
 	/** The form sends every question, and lists those without a click. */
 	private Map<String, String> clicked(Map<String, String> answers) {
-		Map<String, String> form = new HashMap<>(Map.of("derive", "all"));
+		Map<String, String> form = new HashMap<>();
 		Answers fresh = Answers.of(this.advisor.questionnaire(), form);
 		this.advisor.questionnaire()
 			.questions()
@@ -141,20 +207,34 @@ class VersionTwoTests {
 					.toList();
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "criticality=business, simple-3 async, full-3 strict",
-			"derive=all&network=aws&rto=45s, simple-3 strict, full-3 strict",
-			"derive=all&rpo=minutes, full-3 strict, full-3 async" })
-	void hostsKeepTheirClusterWithoutAVersionAndOnceItRuns(String query, String kept, String today) throws IOException {
-		Map<String, Object> request = new HashMap<>(
-				Map.of("answers", Recommendations.answers(query), "inventory", Recommendations.hosts("", "", "")));
-		Advised built = file(request).advise(this.advisor);
-		assertThat(cluster(built)).isEqualTo(kept);
-		request.put("version", 2);
-		assertThat(cluster(file(request).advise(this.advisor))).isEqualTo(today);
-		ClusterPlan running = built.recommendation().plan();
-		assertThat(AnswersFile.yaml(file(request).advise(this.advisor, running).recommendation().plan()))
-			.isEqualTo(AnswersFile.yaml(running));
+	@Test
+	void aRunningClusterKeepsWhatItsOwnFileNeverStated() throws IOException {
+		Map<String, Object> hosts = Recommendations.hosts("", "", "");
+		hosts.remove("backupHostAddress");
+		Map<String, Object> built = new HashMap<>(hosts);
+		built.putAll(Map.of("size", "simple-3", "entry", "keepalived"));
+		Advised running = file(Map.of("answers", Map.of(), "inventory", built, "rulesVersion", "earlier"))
+			.advise(this.advisor);
+		ClusterPlan plan = running.recommendation().plan();
+
+		assertThat(cluster(running)).isEqualTo("simple-3 async");
+		assertThat(AnswersFile.yaml(file(Map.of("answers", Map.of(), "inventory", hosts)).advise(this.advisor, plan)
+			.recommendation()
+			.plan())).isEqualTo(AnswersFile.yaml(plan));
+	}
+
+	@Test
+	void anEarlierStandbyWithoutRolesKeepsItsOwnBackupHost() throws IOException {
+		Map<String, Object> inventory = Recommendations.hosts("", "", "");
+		inventory.putAll(Map.of("size", "full-3", "entry", "keepalived", "standbyVip", "10.9.0.10/24", "standbyHosts",
+				List.of("dr1 10.9.0.11", "dr2 10.9.0.12", "dr3 10.9.0.13", "vault 10.9.0.41")));
+		Input generated = file(Map.of("answers", Map.of("sites", "distant", "backups", "host"), "inventory", inventory,
+				"rulesVersion", "earlier"));
+		ClusterPlan running = generated.advise(this.advisor).recommendation().plan();
+
+		assertThat(AnswersFile.yaml(generated.advise(this.advisor, running).recommendation().plan()))
+			.isEqualTo(AnswersFile.yaml(running))
+			.contains("vault 10.9.0.41 roles=pgbackrest");
 	}
 
 	private static String cluster(Advised advised) {
@@ -165,7 +245,7 @@ class VersionTwoTests {
 	@Test
 	void aChosenDesignKeepsItsModeWhenTheFormAddsHosts() {
 		Map<String, String> form = this.drafts
-			.ofLink(MultiValueMap.fromSingleValue(Recommendations.answers("derive=all&rpo=minutes&design=simple")))
+			.ofLink(MultiValueMap.fromSingleValue(Recommendations.answers("rpo=minutes&design=simple")))
 			.fields();
 		form.putAll(TypedInventory.fields(Recommendations.hosts("", "", "")));
 		assertThat(this.drafts.ofForm(MultiValueMap.fromSingleValue(form)).recommendation().plan().synchronous().on())
@@ -184,28 +264,25 @@ class VersionTwoTests {
 	}
 
 	@Test
-	void withoutAVersionADefaultThatWasGivenUpIsMissed() throws IOException {
+	void aDefaultThatWasGivenUpIsAConsequence() {
 		Map<String, Object> request = Map.of("answers", Map.of("hosts", "one"));
-		assertThat(outline(post("advice?version=2", request))).contains("rto consequence").doesNotContain("missed");
-		assertThat(post("advice", request).toString()).contains("\"status\":\"missed\",\"consequence\":true")
-			.doesNotContain(":\"consequence\"");
-		String report = "/api/v1/reports/" + post("reports", request).path("token").asString();
-		assertThat(this.mvc.get().uri(report)).bodyText()
-			.contains("\"status\":\"missed\"")
-			.doesNotContain(":\"consequence\"");
-		assertThat(this.mvc.get().uri(report + "?version=2")).bodyText().contains("\"status\":\"consequence\"");
+
+		assertThat(outline(post("advice", request))).contains("rto consequence").doesNotContain("missed");
+		assertThat(this.mvc.get().uri("/api/v1/reports/" + post("reports", request).path("token").asString()))
+			.bodyText()
+			.contains("\"status\":\"consequence\"");
 	}
 
 	@Test
 	void anUnmetTargetCountsWhetherItWasStatedOrAssumed() {
-		assertThat(this.mvc.get().uri("/advice?version=2&availability=99.9&team=none")).bodyText()
+		assertThat(this.mvc.get().uri("/advice?availability=99.9&team=none")).bodyText()
 			.contains(said("decision.score", 5, 6))
 			.doesNotContain(said("decision.both-meet"), "gives up");
-		assertThat(this.mvc.get().uri("/advice?version=2&team=none")).bodyText()
+		assertThat(this.mvc.get().uri("/advice?team=none")).bodyText()
 			.contains(said("decision.score", 5, 6), "Missed:")
 			.doesNotContain(said("decision.both-meet"));
-		assertThat(this.mvc.get().uri("/advice?derive=all&availability=99.9&sites=one&preselected=sites"))
-			.hasRedirectedUrl("/advice?availability=99.9&derive=all");
+		assertThat(this.mvc.get().uri("/advice?availability=99.9&sites=one&preselected=sites"))
+			.hasRedirectedUrl("/advice?availability=99.9");
 	}
 
 	private Input file(Map<String, Object> request) throws IOException {
@@ -213,13 +290,30 @@ class VersionTwoTests {
 	}
 
 	private JsonNode post(String route, Map<String, Object> request) {
-		return JSON.readTree(this.mvc.post()
+		return JSON.readTree(send(route, request));
+	}
+
+	private byte[] send(String route, Map<String, Object> request) {
+		return this.mvc.post()
 			.uri("/api/v1/" + route)
 			.contentType(MediaType.APPLICATION_JSON)
 			.content(JSON.writeValueAsString(request))
 			.exchange()
 			.getResponse()
-			.getContentAsByteArray());
+			.getContentAsByteArray();
+	}
+
+	private byte[] get(String link) {
+		return this.mvc.get().uri(link).exchange().getResponse().getContentAsByteArray();
+	}
+
+	private byte[] written(Map<String, Object> request) throws IOException {
+		Path zip = this.folder.resolve("cluster.zip");
+		Files.deleteIfExists(zip);
+		assertThat(new CommandLine(new BundleCommand()).execute(file(request).file().toString(), "--output",
+				zip.toString()))
+			.isZero();
+		return Files.readAllBytes(zip);
 	}
 
 }

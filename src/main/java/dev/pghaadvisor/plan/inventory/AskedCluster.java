@@ -1,0 +1,61 @@
+package dev.pghaadvisor.plan.inventory;
+
+import java.util.Map;
+import java.util.Optional;
+
+import dev.pghaadvisor.rules.Design;
+
+/**
+ * Whether a request is for a new cluster or for a recorded one. Whoever reads the request
+ * decides that once, with {@link #read}.
+ */
+public sealed interface AskedCluster {
+
+	/** A new cluster in the recommended design. */
+	AskedCluster RECOMMENDED = new New(Optional.empty());
+
+	/**
+	 * @throws InvalidInventoryException if there is no such size or entry point
+	 */
+	static AskedCluster read(Map<String, ?> inventory) {
+		return Built.isIn(inventory) ? new Recorded(Built.read(inventory)) : new New(Built.chosen(inventory));
+	}
+
+	/** The inventory fields that {@link #read} expects. */
+	Map<String, String> toMap();
+
+	default boolean isRecorded() {
+		return this instanceof Recorded;
+	}
+
+	/**
+	 * A cluster that the advisor lays out and sizes.
+	 *
+	 * @param design the user's choice, which applies if the answers allow it
+	 */
+	record New(Optional<Design> design) implements AskedCluster {
+
+		public New(Design design) {
+			this(Optional.of(design));
+		}
+
+		@Override
+		public Map<String, String> toMap() {
+			return this.design.map((chosen) -> Map.of(Built.DESIGN, chosen.id())).orElse(Map.of());
+		}
+
+	}
+
+	/**
+	 * A cluster that keeps its layout and its hardware, whatever today's rules advise.
+	 */
+	record Recorded(Built layout) implements AskedCluster {
+
+		@Override
+		public Map<String, String> toMap() {
+			return this.layout.toMap();
+		}
+
+	}
+
+}

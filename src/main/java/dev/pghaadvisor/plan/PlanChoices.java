@@ -59,13 +59,6 @@ public final class PlanChoices {
 			Synchronous.STRICT, Synchronous.QUORUM, PostgresSettings.PRELOAD, Standby.CHOICE, StandbySize.CHOICE,
 			OWN_ETCD_DISK);
 
-	/**
-	 * Settings that invariants check against each other: the timers, the entry point and
-	 * the inputs to the port matrix.
-	 */
-	public static final List<Choice<?>> COMPARED = List.of(PatroniTimers.TTL, PatroniTimers.LOOP_WAIT,
-			PatroniTimers.RETRY_TIMEOUT, Footprint.CHOICE, ClientAccess.CHOICE, Balancer.CHOICE);
-
 	private PlanChoices() {
 	}
 

@@ -10,7 +10,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.pghaadvisor.plan.PlanChoices;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Exhaustive;
@@ -38,7 +37,6 @@ class SupportedChoicesTests {
 			}
 		}
 		assertThat(declared).containsExactlyInAnyOrderElementsOf(SupportedChoices.ALL);
-		assertThat(SupportedChoices.ALL).containsAll(PlanChoices.COMPARED);
 	}
 
 	@Test

@@ -52,7 +52,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DesignsIT {
 
 	/** The wizard's default timers and replication, without its add-ons. */
-	private static final Map<String, String> ANSWERS = Map.of("replication", "strict");
+	private static final Map<String, String> ANSWERS = Recommendations.bare("replication=strict");
 
 	private static final int RUNS = LabOption.RUNS.numberOr(3);
 

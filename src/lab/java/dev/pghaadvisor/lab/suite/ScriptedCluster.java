@@ -17,8 +17,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 import dev.pghaadvisor.AdvisorApplication;
-import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.lab.LabOption;
 import dev.pghaadvisor.lab.client.JdbcProbe;
 import dev.pghaadvisor.lab.deploy.Download;
@@ -31,9 +30,9 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.PlanChoices;
 import dev.pghaadvisor.plan.shape.Platform;
+import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
-import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Command;
 import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.web.Forms;
@@ -84,9 +83,7 @@ final class ScriptedCluster implements AutoCloseable {
 				: answers.getOrDefault("platform", Platform.DEBIAN_13.id()));
 		this.platform = Ansible.of(LabOption.ANSIBLE.value(), wanted).hostsFor(wanted);
 		answers.put("platform", this.platform.id());
-		ClusterPlan plan = new Advisor(RuleBook.bundled(), Measurements.of(Map.of()))
-			.consult(answers, request.inventory())
-			.plan();
+		ClusterPlan plan = Advised.of(Recommendations.ADVISOR, new ClusterRequest(answers, request.inventory(), request.rulesVersion())).recommendation().plan();
 		Stream.concat(Stream.of(plan), OtherSite.of(plan).map(OtherSite::plan).stream())
 			.flatMap((site) -> site.allHosts().stream())
 			.forEach((host) -> this.addresses.put(host.name().value(), host.address().value()));

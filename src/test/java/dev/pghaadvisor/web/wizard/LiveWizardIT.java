@@ -34,7 +34,7 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(changed(page)).containsText("simple design, without HAProxy");
 		page.locator("#read-scaling-now").click();
 		assertThat(changed(page)).containsText("full design, with HAProxy");
-		assertThat(changed(page)).containsText("“Now” leads to the full design and leaves one requirement unmet.");
+		assertThat(changed(page)).containsText("“Now” leads to the full design and changes the longest failover to 75");
 		assertThat(page.locator("#result")).containsText("full design");
 		assertThat(page.locator("#result .tiles .value")).hasCount(3);
 		assertThat(page.evaluate("() => window.sameDocument")).isEqualTo(true);

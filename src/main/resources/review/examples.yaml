@@ -1083,6 +1083,27 @@ haproxy-sync-path:
         option httpchk GET /quorum
         server db1 10.0.0.1:5432 check port 8008
         server db2 10.0.0.2:5432 check port 8008
+member-version-differs:
+  fires: |
+    scope: orders
+    name: db1
+    postgresql:
+      bin_dir: /usr/lib/postgresql/17/bin
+
+    scope: orders
+    name: db2
+    postgresql:
+      bin_dir: /usr/lib/postgresql/16/bin
+  passes: |
+    scope: orders
+    name: db1
+    postgresql:
+      bin_dir: /usr/lib/postgresql/17/bin
+
+    scope: orders
+    name: db2
+    postgresql:
+      bin_dir: /usr/lib/postgresql/17/bin
 dcs-single-endpoint:
   fires: |
     scope: orders
@@ -1615,6 +1636,7 @@ dcs-unreachable:
 
     ETCD_NAME=e1
     ETCD_LISTEN_CLIENT_URLS=http://127.0.0.1:2379
+    ETCD_ADVERTISE_CLIENT_URLS=http://10.0.0.1:2379
     ETCD_LISTEN_PEER_URLS=http://10.0.0.1:2380
     ETCD_INITIAL_CLUSTER=e1=http://10.0.0.1:2380,e2=http://10.0.0.2:2380,e3=http://10.0.0.3:2380
   passes: |
@@ -1631,6 +1653,7 @@ dcs-unreachable:
 
     ETCD_NAME=e1
     ETCD_LISTEN_CLIENT_URLS=http://10.0.0.1:2379
+    ETCD_ADVERTISE_CLIENT_URLS=http://10.0.0.1:2379
     ETCD_LISTEN_PEER_URLS=http://10.0.0.1:2380
     ETCD_INITIAL_CLUSTER=e1=http://10.0.0.1:2380,e2=http://10.0.0.2:2380,e3=http://10.0.0.3:2380
 dcs-no-majority:

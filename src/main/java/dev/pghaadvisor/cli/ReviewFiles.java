@@ -163,7 +163,7 @@ final class ReviewFiles {
 	private static boolean isConfig(Upload upload) {
 		try {
 			SetupReader reader = new SetupReader(Collected.unpack(List.of(upload)));
-			return !reader.recognised().isEmpty() || reader.hasUnread()
+			return !reader.recognised().isEmpty() || !reader.unread().isEmpty()
 					|| reader.notes()
 						.stream()
 						.anyMatch((note) -> note.key().matches("note[.](template|invalid|indentation|diff)"));

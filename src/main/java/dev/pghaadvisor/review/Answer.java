@@ -55,8 +55,8 @@ public record Answer(Question question, Reply reply, Message reason, List<Messag
 		return (isGood() ? Reply.YES : isBad() ? Reply.NO : Reply.UNKNOWN).text();
 	}
 
-	Answer providedIf(boolean relevant, String condition) {
-		return relevant ? provided(condition) : this;
+	Answer providedIf(boolean relevant, String condition, Object... arguments) {
+		return relevant ? provided(condition, arguments) : this;
 	}
 
 	public boolean isGood() {

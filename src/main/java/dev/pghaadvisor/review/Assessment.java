@@ -10,13 +10,11 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.component.cluster.patroni.StrictMode;
 import dev.pghaadvisor.review.check.ConfigCheck;
 import dev.pghaadvisor.review.check.ConfigChecks;
-import dev.pghaadvisor.review.check.Impact;
 import dev.pghaadvisor.review.check.Severity;
 import dev.pghaadvisor.review.check.Verdict;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.RestPath;
 import dev.pghaadvisor.review.config.Setup;
-import dev.pghaadvisor.review.config.Topic;
 import dev.pghaadvisor.review.paste.Passage;
 import dev.pghaadvisor.review.path.Wiring;
 import dev.pghaadvisor.text.Message;
@@ -31,7 +29,7 @@ record Assessment(Setup setup, Wiring wiring, Message unread, Map<String, Verdic
 
 	static Assessment of(Setup setup, Message unread) {
 		Wiring wiring = Wiring.of(setup);
-		Layout layout = Layout.of(setup);
+		Layout layout = Layout.of(setup, wiring);
 		return new Assessment(setup, wiring, unread,
 				ConfigChecks.ALL.stream()
 					.collect(Collectors.toMap(ConfigCheck::id, (check) -> check.run(setup, wiring))),
@@ -59,13 +57,6 @@ record Assessment(Setup setup, Wiring wiring, Message unread, Map<String, Verdic
 			.flatMap((id) -> verdict(id).missing().stream())
 			.map((need) -> (need == Need.UNREAD) ? this.unread : need.what())
 			.findFirst();
-	}
-
-	/** Returns whether a program has a finding that is more than a weak default. */
-	boolean doubts(Topic topic) {
-		return this.verdicts.values()
-			.stream()
-			.anyMatch((one) -> one.check().topic() == topic && one.impact() != Impact.WEAK_DEFAULT);
 	}
 
 	Message dcs() {

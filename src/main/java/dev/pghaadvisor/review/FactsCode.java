@@ -32,7 +32,7 @@ public final class FactsCode {
 	public static final String PARAMETER = "reviewed";
 
 	/** One digit with the roles of each host, and then the numbers. */
-	private static final Pattern CODE = Pattern.compile("[1-7]{2,20}(?:-\\d{1,7}){19}(?:(?:-\\d{1,7}){6})?");
+	private static final Pattern CODE = Pattern.compile("[1-7]{2,48}(?:-\\d{1,7}){19}(?:(?:-\\d{1,7}){6})?");
 
 	private static final long LARGEST = 9_999_999;
 

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -14,7 +13,6 @@ import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.review.Answer.Question;
 import dev.pghaadvisor.review.Answer.Reply;
-import dev.pghaadvisor.review.check.ConfigCheck;
 import dev.pghaadvisor.review.check.ConfigChecks;
 import dev.pghaadvisor.review.check.Impact;
 import dev.pghaadvisor.review.check.Quote;
@@ -25,7 +23,6 @@ import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Topic;
 import dev.pghaadvisor.review.config.VrrpInstance;
 import dev.pghaadvisor.review.path.Link;
-import dev.pghaadvisor.review.path.Link.Lane;
 import dev.pghaadvisor.review.path.Link.State;
 import dev.pghaadvisor.review.path.Wiring;
 import dev.pghaadvisor.text.Message;
@@ -36,85 +33,91 @@ import dev.pghaadvisor.text.Message;
  * {@link Impact}.
  *
  * <p>
- * These are conditions of a Yes, not reasons for a No: a single DCS or HAProxy host
- * outside the database hosts, a broken DCS link with a spare, a missing check script in
- * front of HAProxy, a required watchdog, pre_promote and login options. An unknown line
- * off the path, such as on HAProxy's statistics page, only counts if it looks like a
- * typo. pgBackRest's links count for the restore, not for the failover.
+ * These are conditions of a Yes, not reasons for a No: a single HAProxy host, a missing
+ * check script in front of HAProxy, a required watchdog, pre_promote and login options.
+ * An unknown line off the path, such as on HAProxy's statistics page, only counts if it
+ * looks like a typo. pgBackRest's links count for the restore, not for the failover.
  */
 record FailoverAnswer(Assessment cluster) {
 
+	/** What prevents a failover, or might, and the check that reports it. */
+	record Obstacle(String check, Answer answer) {
+	}
+
 	/** Returns whether writes don't follow a new leader, even in a switchover. */
 	boolean isStranded() {
-		return finding(Impact.NO_WRITES, Reply.NO).isPresent()
+		return finding(Impact.NO_WRITES).isPresent()
 				|| (weakest().state() == State.BROKEN && !weakest().why().equals("majority"));
 	}
 
-	/** What prevents a failover, or might. */
-	Optional<Answer> obstacle() {
-		return finding(Impact.NO_WRITES, Reply.NO)
-			.or(() -> Optional.of(answer(Reply.NO, "one-machine")).filter((no) -> this.cluster.setup().isDemo()))
+	/**
+	 * In front of HAProxy, a failed host loses the virtual IP whatever its check does.
+	 */
+	boolean survivesHost() {
+		return obstacle().map(Obstacle::check)
+			.filter((id) -> !id.matches("vip-(\\w+-ineffective|script-user)") || this.cluster.setup().isDirect())
+			.isEmpty();
+	}
+
+	/**
+	 * A rejected line comes first, unless something else is sure to stop the failover.
+	 */
+	Optional<Obstacle> obstacle() {
+		return link(State.BROKEN).filter((link) -> link.check().equals(Link.REJECTED))
+			.or(() -> finding(Impact.NO_WRITES))
+			.or(() -> finding(Impact.NO_FAILOVER).filter((no) -> this.cluster.setup().isDemo()))
 			.or(() -> link(State.BROKEN))
-			.or(() -> finding(Impact.NO_FAILOVER, Reply.NO))
+			.or(() -> finding(Impact.NO_FAILOVER))
 			.or(() -> link(State.DOUBTFUL))
-			.or(() -> finding(Impact.DOUBT, Reply.UNKNOWN));
-	}
-
-	/** The id of the check behind {@link #obstacle}. */
-	Optional<String> cause() {
-		Function<State, Optional<String>> link = (
-				state) -> Optional.of(weakest()).filter((one) -> one.state() == state).map(Link::check);
-		return cause(Impact.NO_WRITES)
-			.or(() -> Optional.of("members-share-host").filter((id) -> this.cluster.setup().isDemo()))
-			.or(() -> link.apply(State.BROKEN))
-			.or(() -> cause(Impact.NO_FAILOVER))
-			.or(() -> link.apply(State.DOUBTFUL))
-			.or(() -> cause(Impact.DOUBT));
-	}
-
-	private Optional<String> cause(Impact impact) {
-		return ConfigChecks.ALL.stream()
-			.map(ConfigCheck::id)
-			.filter((id) -> this.cluster.verdict(id).causing(impact).isPresent())
-			.findFirst();
+			.or(() -> finding(Impact.DOUBT));
 	}
 
 	private Link weakest() {
 		return this.cluster.wiring().failover();
 	}
 
-	private Optional<Answer> finding(Impact impact, Reply reply) {
-		return cause(impact).map(this.cluster::verdict)
-			.flatMap((verdict) -> verdict.causing(impact)
-				.map((place) -> answer(reply, (reply == Reply.NO) ? "finding" : "doubt", verdict.check().title())
-					.quoting(List.of(new Quote(place.file(), place.line(), place.text())))));
+	private Optional<Obstacle> finding(Impact impact) {
+		boolean certain = impact.compareTo(Impact.DOUBT) < 0;
+		return ConfigChecks.ALL.stream()
+			.flatMap((check) -> this.cluster.verdict(check.id())
+				.causing(impact)
+				.stream()
+				.map((place) -> new Obstacle(check.id(),
+						answer(certain ? Reply.NO : Reply.UNKNOWN, certain ? "finding" : "doubt", check.title())
+							.quoting(List.of(new Quote(place.file(), place.line(), place.text()))))))
+			.findFirst();
 	}
 
-	private Optional<Answer> link(State state) {
-		Link link = weakest();
-		if (link.state() != state) {
+	private Optional<Obstacle> link(State state) {
+		if (weakest().state() != state) {
 			return Optional.empty();
 		}
+		Link link = this.cluster.wiring().blame().cause(weakest());
 		Message title = this.cluster.verdict(link.check()).check().title();
-		Answer answer = (state != State.BROKEN)
-				? answer(Reply.UNKNOWN,
-						link.check().matches("config-rejected|no-failover-candidate") ? "line-doubt" : "link-doubt",
-						title, link.reason())
-				: link.why().equals("majority") ? answer(Reply.NO, "dcs-with-leader", this.cluster.dcs(), link.to())
-						: answer(Reply.NO, "link", title, link.reason());
+		Answer answer = link.why().equals("majority")
+				? answer(Reply.NO, "dcs-with-leader", this.cluster.dcs(), link.to())
+				: answer(Reply.NO, "link", title, link.reason());
+		if (state != State.BROKEN || (link.check().equals(Link.REJECTED) && link.state() != State.BROKEN)) {
+			answer = answer(Reply.UNKNOWN,
+					link.check().matches("config-rejected|no-failover-candidate") ? "line-doubt" : "link-doubt", title,
+					link.reason());
+		}
 		List<Wiring.Loss> losses = this.cluster.wiring().losses();
 		List<String> fatal = losses.stream()
 			.filter((loss) -> loss.isMember() && loss.weakest().state() == State.BROKEN)
 			.map(Wiring.Loss::host)
 			.toList();
 		boolean some = !fatal.isEmpty() && fatal.size() < this.cluster.wiring().members().size();
-		return Optional.of((some ? answer.provided("leaders", String.join(", ", fatal)) : answer)
-			.providedIf(link.why().equals("majority") && this.cluster.setup().otherDcs().isPresent(), "listed-servers")
-			.quoting(link.lines().stream().map(Quote::of).toList()));
+		return Optional.of(new Obstacle(link.check(),
+				answer.providedIf(some, "leaders", String.join(", ", fatal))
+					.providedIf(link.why().equals("majority") && this.cluster.setup().otherDcs().isPresent(),
+							"listed-servers")
+					.quoting(link.lines().stream().map(Quote::of).toList())));
 	}
 
 	Answer answer() {
-		return obstacle().or(this::unclear)
+		return obstacle().map(Obstacle::answer)
+			.or(this::unclear)
 			.or(() -> gap().map((need) -> answer(Reply.UNKNOWN, "missing", need)))
 			.orElseGet(this::promise);
 	}
@@ -160,15 +163,10 @@ record FailoverAnswer(Assessment cluster) {
 			return answer(Reply.UNKNOWN, "missing", Need.LIST.what());
 		}
 		Answer yes = answer(Reply.YES,
-				setup.shared().isStandbyCluster() ? "standby" : setup.inContainers() ? "container" : "resumes",
+				setup.shared().isStandbyCluster() ? "standby" : !setup.containers().isEmpty() ? "container" : "resumes",
 				Math.round(lost.expected()))
-			.provided((wiring.hasFragileDcs()
-					|| this.cluster.found("etcd-too-few-members", "dcs-single-endpoint").isPresent()) ? "fragile-dcs"
-							: "majority",
-					this.cluster.dcs());
-		return (wiring.assumed().isEmpty() ? yes : yes.provided("alike", String.join(", ", wiring.assumed())))
-			.providedIf(wiring.links().stream().anyMatch((link) -> link.lane() == Lane.LOCK && link.isFaulty()),
-					"spare-link")
+			.provided("majority", this.cluster.dcs());
+		return yes.providedIf(!wiring.assumed().isEmpty(), "alike", String.join(", ", wiring.assumed()))
 			.providedIf(setup.list().isEmpty() || setup.shared().at("check_timeline").isOn(), "replica")
 			.providedIf(anyMember((file) -> file.at("watchdog/mode").word().startsWith("require"))
 					&& setup.companions().state("watchdog").size() < wiring.members().size(), "watchdog")
@@ -180,8 +178,7 @@ record FailoverAnswer(Assessment cluster) {
 			.providedIf(setup.writeVips().stream().anyMatch(VrrpInstance::lacksScript), "script")
 			.providedIf(layout.design().isEmpty(), "drivers")
 			.providedIf(layout.proxied() && !layout.hasVip(), "proxy")
-			.providedIf(layout.proxied() && this.cluster.doubts(Topic.KEEPALIVED), "proxy-vip")
-			.providedIf(setup.inContainers(), "containers");
+			.providedIf(!setup.containers().isEmpty(), "containers");
 	}
 
 	private boolean anyMember(Predicate<PatroniFile> test) {

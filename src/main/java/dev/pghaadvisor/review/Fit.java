@@ -12,6 +12,8 @@ import dev.pghaadvisor.forecast.requirement.ExistingCluster.Trait;
 import dev.pghaadvisor.forecast.requirement.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.questionnaire.AnswerSource;
+import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Message;
@@ -27,7 +29,10 @@ public record Fit(Outcome outcome, List<Requirement> requirements, List<Message>
 
 	public enum Outcome implements Named {
 
-		FITS, MORE, LACKS, UNKNOWN
+		FITS, MORE, LACKS, UNKNOWN,
+
+		/** The user has stated no need yet. */
+		OPEN
 
 	}
 
@@ -43,10 +48,16 @@ public record Fit(Outcome outcome, List<Requirement> requirements, List<Message>
 	}
 
 	private static Fit of(ExistingCluster cluster, Recommendation recommendation) {
-		List<Requirement> all = cluster.requirements(recommendation.advice().answers())
+		Answers answers = recommendation.advice().answers();
+		List<Requirement> all = cluster.requirements(answers)
 			.stream()
+			.filter((one) -> isStated(one.question(), answers)
+					|| (one.question().equals("pooler") && isStated("routing", answers)))
 			.sorted(Comparator.comparing(Requirement::met).thenComparing((one) -> !one.missed()))
 			.toList();
+		if (all.isEmpty()) {
+			return new Fit(Outcome.OPEN, all, List.of());
+		}
 		Nodes own = cluster.facts().shape().nodes();
 		ClusterPlan plan = recommendation.plan();
 		// A smaller design only counts if it meets the requirements itself.
@@ -56,6 +67,14 @@ public record Fit(Outcome outcome, List<Requirement> requirements, List<Message>
 		Outcome outcome = all.stream().anyMatch(Requirement::missed) ? Outcome.LACKS
 				: !cluster.has(Trait.FAILS_OVER) ? Outcome.UNKNOWN : more ? Outcome.MORE : Outcome.FITS;
 		return new Fit(outcome, all, more ? List.of(size("fit.has", own), size("fit.needs", needed)) : List.of());
+	}
+
+	/**
+	 * The wizard's defaults and suggestions are for a new cluster, and aren't the user's
+	 * needs.
+	 */
+	private static boolean isStated(String question, Answers answers) {
+		return answers.isAsked(question) && answers.answer(question).source() != AnswerSource.ASSUMED;
 	}
 
 	private static Message size(String key, Nodes nodes) {
@@ -70,7 +89,8 @@ public record Fit(Outcome outcome, List<Requirement> requirements, List<Message>
 				Trait.KEEPS_COMMITS, safety.commitLoss().isGood(), Trait.UNBOUNDED_LOSS,
 				safety.unboundedLoss().isPresent(), Trait.RESTORES, safety.restore().isGood(), Trait.NO_RESTORE,
 				safety.restore().isBad(), Trait.READS, cluster.servesReads(), Trait.POOLER,
-				!cluster.setup().pgbouncer().isEmpty(), Trait.STANDBY_CLUSTER,
+				!cluster.setup().pgbouncer().isEmpty(), Trait.PROXIES_UNKNOWN, cluster.layout().hidesProxies(),
+				Trait.STANDBY_CLUSTER,
 				cluster.setup().neighbours().stream().anyMatch((other) -> other.shared().isStandbyCluster()));
 		return (facts != null) ? new ExistingCluster(facts, cluster.prediction().maximumLag(),
 				traits.keySet().stream().filter(traits::get).collect(Collectors.toSet())) : null;

@@ -25,7 +25,7 @@ public record Outlook(Message leaderFailure, Message dataLoss, Message switchove
 				cluster.waitsAtOnce());
 		FailoverAnswer failover = new FailoverAnswer(cluster);
 		Message stranded = Message.of("outlook.stranded");
-		return new Outlook(failover.obstacle().isPresent() ? stranded : calculated.leaderFailure,
+		return new Outlook(failover.survivesHost() ? calculated.leaderFailure : stranded,
 				new SafetyAnswers(cluster).unboundedLoss().isPresent() ? Message.of("outlook.unbounded-loss")
 						: calculated.dataLoss,
 				failover.isStranded() ? stranded : calculated.switchover, calculated.quorumLoss);

@@ -50,14 +50,18 @@ public record Picture(List<Path> paths, List<Host> hosts) {
 		Answer answer = new FailoverAnswer(cluster).answer();
 		// Something else than a link can decide the answer, and then it does for all
 		// members.
-		State least = (answer.isGood() || cluster.wiring().failover().state() == State.BROKEN) ? State.SOUND
-				: answer.isBad() ? State.BROKEN : State.UNKNOWN;
+		State front = answer.isGood() ? State.SOUND : State.UNKNOWN;
+		boolean shown = cluster.wiring().losses().stream().anyMatch((loss) -> loss.weakest().state() == State.BROKEN);
+		State all = answer.isBad() ? State.BROKEN : front;
+		State least = shown ? State.SOUND : all;
 		return new Picture(paths,
 				cluster.wiring().losses().stream().filter((loss) -> !loss.host().equals("?")).map((loss) -> {
-					State state = loss.isMember() ? worse(least, loss.weakest().state()) : loss.weakest().state();
+					boolean onlyDcs = loss.programs().equals(Set.of(Program.DCS));
+					State state = onlyDcs ? loss.weakest().state()
+							: worse(loss.isMember() ? least : front, loss.weakest().state());
 					return new Host(loss.host(),
 							loss.programs().stream().sorted().map((program) -> title(cluster, program)).toList(), state,
-							Message.of("picture." + (loss.isMember() ? "member." : "dcs.")
+							Message.of("picture." + (onlyDcs ? "dcs." : "member.")
 									+ ((state == State.DOUBTFUL) ? State.UNKNOWN : state).id(), cluster.dcs()));
 				}).toList());
 	}
@@ -68,7 +72,7 @@ public record Picture(List<Path> paths, List<Host> hosts) {
 			.links()
 			.stream()
 			.filter((link) -> link.lane() == lane && link.program() == program
-					&& !link.check().matches("dcs-no-majority|etcd-too-few-members|dcs-single-endpoint"))
+					&& !link.check().matches("dcs-no-majority|etcd-too-few-members"))
 			.toList();
 		Map<String, State> targets = new LinkedHashMap<>();
 		links.stream()

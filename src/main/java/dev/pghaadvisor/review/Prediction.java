@@ -75,17 +75,13 @@ public record Prediction(@Nullable ClusterFacts facts, long maximumLag, List<Bas
 		KeepalivedTimers keepalived = layout.vip()
 			.map(Prediction::timers)
 			.orElse(KeepalivedTimers.of(Design.FULL, timers));
+		String adverts = "advert_int %s interval %d rise %d".formatted(keepalived.advertInterval(),
+				keepalived.interval(), keepalived.rise());
 		layout.vip()
-			.ifPresent(
-					(vip) -> basis
-						.add(Basis.of("Keepalived",
-								"advert_int %s interval %d rise %d".formatted(keepalived.advertInterval(),
-										keepalived.interval(), keepalived.rise()),
-								vip.block().directive().line(), true)));
+			.ifPresent((vip) -> basis.add(Basis.of("Keepalived", adverts, vip.block().directive().line(), true)));
 		if (basis.stream().anyMatch((one) -> one.origin() == Basis.Origin.UNKNOWN)) {
 			return new Prediction(null, shared.maximumLag(), basis);
 		}
-
 		boolean v2 = setup.patroni().stream().anyMatch((file) -> file.at("etcd").isSet());
 		Shape shape = shape(layout.nodes((setup.size() > 0) ? 2 : 3), layout.vip().isPresent(), v2,
 				setup.members().stream().anyMatch((member) -> !member.promotable()));

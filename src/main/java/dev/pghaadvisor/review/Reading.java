@@ -27,9 +27,9 @@ record Reading(SetupReader reader, List<Assessment> clusters, List<Verdict> verd
 			.map((setup) -> Assessment.of(setup, unread))
 			.toList();
 		List<String> causes = clusters.stream()
-			.map(FailoverAnswer::new)
-			.sorted(Comparator.comparing((one) -> one.obstacle().filter(Answer::isBad).isEmpty()))
-			.flatMap((one) -> one.cause().stream())
+			.flatMap((one) -> new FailoverAnswer(one).obstacle().stream())
+			.sorted(Comparator.comparing((one) -> !one.answer().isBad()))
+			.map(FailoverAnswer.Obstacle::check)
 			.limit(1)
 			.toList();
 		return new Reading(reader, clusters,

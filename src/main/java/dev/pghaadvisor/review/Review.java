@@ -100,7 +100,7 @@ public record Review(@Nullable Design design, List<Verdict> verdicts, List<Setup
 		if (forecast && setup.size() == 0 && setup.members().size() < 3) {
 			notes.add(Message.of("note.size"));
 		}
-		if (forecast && cluster.layout().managed().isPresent()) {
+		if (forecast && cluster.layout().managed()) {
 			notes.add(Message.of("note.vip-manager"));
 		}
 		if (!setup.companions().of(Passage.Kind.STATE).isEmpty()) {
@@ -114,9 +114,6 @@ public record Review(@Nullable Design design, List<Verdict> verdicts, List<Setup
 		}
 		if (forecast && cluster.layout().design().isEmpty()) {
 			notes.add(Message.of("note.no-entry"));
-		}
-		if (setup.isDemo()) {
-			notes.add(Message.of("note.demo"));
 		}
 		return notes;
 	}

@@ -23,7 +23,8 @@ class FindingsTests {
 	private static final String SOUND = Reviews.members(PATRONI.replace("name: db1", "namespace: /db/\nname: db1"))
 			+ HAPROXY;
 
-	private static final String VIP = "vrrp_instance v {\ninterface eth0\nvirtual_router_id 7\nvirtual_ipaddress {\n10.4.0.50\n}\n}\n";
+	private static final String VIP = "vrrp_script s {\nscript \"pgrep haproxy\"\n}\n"
+			+ "vrrp_instance v {\ntrack_script {\ns\n}\ninterface eth0\nvirtual_router_id 7\nvirtual_ipaddress {\n10.4.0.50\n}\n}\n";
 
 	@Test
 	void aNoQuotesBothLinesAndMarksTheLink() {

@@ -63,7 +63,7 @@ class UnderstoodLinesTests {
 					YES | resume | PROXY | config.yml | \\z | tags: {nosync: true}~
 					NO | different virtual | VIP_ON_LEADER | db1.*keepalived | 2.100 | 2.101
 					NO | different virtual | VIP_MANAGER | db1.*manager | 2.100 | 2.101
-					NO | from a replica | VIP_ON_LEADER | db3.*keepalived | primary | replica
+					NO | Only replicas pass | VIP_ON_LEADER | db3.*keepalived | primary | replica
 					NO | Nothing listens | VIP_MANAGER | config.yml | 0.0.0.0:5432(\\s+connect_address: (.*)) | 127.0.0.1,$2$1
 					YES | resume | PROXIES_AND_POOLERS | pgbouncer | port=5432 | password=Blue-77 port=5432
 					NO | ports differ | PROXIES_AND_POOLERS | pgbouncer | port=5432 | password=Blue-77 port=5433

@@ -37,7 +37,8 @@ public record ExistingCluster(ClusterFacts facts, long maximumLag, Set<Trait> tr
 	/** What the files show. Links store the positions, so add new traits at the end. */
 	public enum Trait {
 
-		FAILS_OVER, NO_FAILOVER, KEEPS_COMMITS, UNBOUNDED_LOSS, RESTORES, NO_RESTORE, READS, POOLER, STANDBY_CLUSTER
+		FAILS_OVER, NO_FAILOVER, KEEPS_COMMITS, UNBOUNDED_LOSS, RESTORES, NO_RESTORE, READS, POOLER, STANDBY_CLUSTER,
+		PROXIES_UNKNOWN
 
 	}
 
@@ -131,6 +132,9 @@ public record ExistingCluster(ClusterFacts facts, long maximumLag, Set<Trait> tr
 					return verdict(question, Status.MISSED, "fatal", most);
 				}
 			}
+		}
+		if (has(Trait.PROXIES_UNKNOWN)) {
+			return verdict(question, Status.NOT_COVERED, "proxies-unknown");
 		}
 		// Further proxy hosts can exist without being in the files.
 		long proxies = count(hosts, Role.HAPROXY);

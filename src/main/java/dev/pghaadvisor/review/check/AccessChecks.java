@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,17 +25,9 @@ import dev.pghaadvisor.review.path.Member;
 /** Checks PostgreSQL's access rules. */
 final class AccessChecks {
 
-	private static final String MANUAL = PostgresChecks.MANUAL + "auth-pg-hba-conf.html";
-
-	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("hba-replication-missing", Severity.OUTAGE, Impact.NO_WRITES, Remedy.ACCESS_RULES, MANUAL,
-					AccessChecks::replication),
-			new ConfigCheck("hba-absent", Severity.OUTAGE, Impact.INTENT, Remedy.ACCESS_RULES, MANUAL,
-					AccessChecks::absent),
-			new ConfigCheck("hba-trust-remote", Severity.SECURITY, Impact.NOW, Remedy.ACCESS_RULES,
-					PostgresChecks.MANUAL + "auth-trust.html", AccessChecks::trust),
-			new ConfigCheck("hba-open-to-all", Severity.SECURITY, Impact.HARDENING, Remedy.ACCESS_RULES, MANUAL,
-					AccessChecks::open));
+	static final Map<String, BiConsumer<Setup, Verdict>> ALL = Map.of("hba-replication-missing",
+			AccessChecks::replication, "hba-absent", AccessChecks::absent, "hba-trust-remote", AccessChecks::trust,
+			"hba-open-to-all", AccessChecks::open);
 
 	/** A list of rules, and a member that uses it. */
 	private record Rules(PatroniFile file, Entry source, List<HbaLine> lines) {
@@ -101,7 +95,7 @@ final class AccessChecks {
 		List<Rules> lists = lists(setup, verdict);
 		List<Member> members = verdict.wiring().members();
 		Set<String> refused = verdict
-			.follow((link) -> MissingRules.replication(setup, link, members.stream().map(Member::address).toList()))
+			.follow((link) -> HbaCorrections.replication(setup, link, members.stream().map(Member::address).toList()))
 			.stream()
 			.map(Link::from)
 			.collect(Collectors.toSet());
@@ -129,7 +123,7 @@ final class AccessChecks {
 		}
 		Line last = list.lines().get(list.lines().size() - 1).line();
 		return Change.of(Edit.insert(Edit.Position.AFTER, last, last,
-				MissingRules.rule(setup, list.file(), "replication " + user + " " + member.host() + "/32")));
+				HbaCorrections.rule(setup, list.file(), "replication " + user + " " + member.host() + "/32")));
 	}
 
 	private static void trust(Setup setup, Verdict verdict) {
@@ -164,7 +158,7 @@ final class AccessChecks {
 			.filter((rule) -> rule.prefix() == 0 && !rule.rejects())
 			// A list in brackets has several rules on one line.
 			.collect(Collectors.groupingBy(HbaLine::line, LinkedHashMap::new,
-					Collectors.mapping((rule) -> NarrowRules.of(setup, rule), Collectors.joining("\n"))))
+					Collectors.mapping((rule) -> HbaCorrections.narrowed(setup, rule), Collectors.joining("\n"))))
 			.forEach(verdict::found);
 	}
 

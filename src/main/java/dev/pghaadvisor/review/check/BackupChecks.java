@@ -2,7 +2,9 @@ package dev.pghaadvisor.review.check;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -18,10 +20,6 @@ import dev.pghaadvisor.review.paste.Upload;
 /** Checks that WAL and backups reach a place from which you can restore. */
 final class BackupChecks {
 
-	private static final String ARCHIVING = PostgresChecks.MANUAL + "continuous-archiving.html";
-
-	private static final String PGBACKREST = "https://pgbackrest.org/configuration.html";
-
 	private static final String COMMAND = Level.PARAMETERS
 		.write("archive_command: pgbackrest --stanza=<cluster> archive-push %p");
 
@@ -35,17 +33,9 @@ final class BackupChecks {
 
 	private static final Pattern MOUNTED = Pattern.compile("/mnt/|/net/|nfs|nas\\b|share");
 
-	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("archive-unsafe", Severity.DATA_LOSS, Impact.INTENT, Remedy.IN_PLACE, ARCHIVING,
-					BackupChecks::archive),
-			new ConfigCheck("archiver-failing", Severity.DATA_LOSS, Impact.NOW, Remedy.IN_PLACE,
-					PostgresChecks.MANUAL + "monitoring-stats.html", BackupChecks::archiver),
-			new ConfigCheck("backup-missing", Severity.DATA_LOSS, Impact.HARDENING, Remedy.SHARED, ARCHIVING,
-					BackupChecks::missing),
-			new ConfigCheck("backup-config-mismatch", Severity.DATA_LOSS, Impact.INTENT, Remedy.COMMAND, PGBACKREST,
-					BackupChecks::mismatch),
-			new ConfigCheck("backup-on-member", Severity.DATA_LOSS, Impact.HARDENING, Remedy.COMMAND, PGBACKREST,
-					BackupChecks::onMember));
+	static final Map<String, BiConsumer<Setup, Verdict>> ALL = Map.of("archive-unsafe", BackupChecks::archive,
+			"archiver-failing", BackupChecks::archiver, "backup-missing", BackupChecks::missing,
+			"backup-config-mismatch", BackupChecks::mismatch, "backup-on-member", BackupChecks::onMember);
 
 	private BackupChecks() {
 	}
@@ -68,10 +58,7 @@ final class BackupChecks {
 			.filter((file) -> verdict.given(mode(setup, file).isSet() || setup.shared().whole(), Need.SHOW_CONFIG)
 					&& archives(setup, file))
 			.toList();
-		if (files.isEmpty()) {
-			verdict.skip();
-		}
-		return files;
+		return verdict.about(files);
 	}
 
 	private static void archive(Setup setup, Verdict verdict) {
@@ -136,8 +123,7 @@ final class BackupChecks {
 			.stream()
 			.filter((file) -> verdict.given(!file.fragment(), Need.PGBACKREST))
 			.toList();
-		if (files.isEmpty()) {
-			verdict.skip();
+		if (verdict.about(files).isEmpty()) {
 			verdict.given(setup.filesOrNone()
 				.stream()
 				.noneMatch((file) -> command(setup, file).word().contains("pgbackrest")), Need.PGBACKREST);
@@ -181,7 +167,7 @@ final class BackupChecks {
 	private static void onMember(Setup setup, Verdict verdict) {
 		Set<String> members = setup.databaseHosts();
 		// Containers usually share the repository as a volume.
-		boolean containers = setup.inContainers();
+		boolean containers = !setup.containers().isEmpty();
 		for (IniFile file : repositories(setup, verdict)) {
 			List<Entry> hosts = file.all("repo\\d*-host");
 			Entry place = Stream.concat(hosts.stream(), file.all("repo\\d*-path").stream())

@@ -10,33 +10,29 @@ import dev.pghaadvisor.review.path.Wiring;
 import dev.pghaadvisor.text.Message;
 
 /**
- * One thing that can be wrong with a cluster. Its texts are in
- * {@code messages/review.properties}, and its examples in {@code review/examples.yaml}.
+ * One thing that can be wrong with a cluster, from a line of {@code review/checks.txt}.
+ * Its texts are in {@code messages/review.properties}, and its examples in
+ * {@code review/examples.yaml}.
  *
  * @param severity the usual severity, which a finding can raise or lower
  * @param impact the usual impact, which ranks a finding and can decide the first answer
+ * @param topic the kind of file without which it can't tell
  * @param source the URL that documents the behaviour
  */
-public record ConfigCheck(String id, Severity severity, Impact impact, Remedy remedy, String source,
+public record ConfigCheck(String id, Severity severity, Impact impact, Remedy remedy, Topic topic, String source,
 		BiConsumer<Setup, Verdict> test) {
-
-	static final String PATRONI = "https://github.com/patroni/patroni/blob/de6b22c8/";
 
 	public Verdict run(Setup setup, Wiring wiring) {
 		Verdict verdict = new Verdict(this, wiring);
-		if (!Coverage.applies(this.id, setup) && wiring.of(this.id).stream().noneMatch(Link::isFaulty)) {
+		if (!Coverage.applies(this, setup) && wiring.of(this.id).stream().noneMatch(Link::isFaulty)) {
 			verdict.skip();
 		}
-		else if (verdict.given(!Coverage.isOverridden(this.id, setup), Need.UNREAD)) {
+		else if (verdict.given(!Coverage.isOverridden(this, setup), Need.UNREAD)) {
 			this.test.accept(setup, verdict);
-			verdict.given(!setup.companions().unread().contains(Coverage.topic(this.id)), Need.UNREAD);
+			verdict.given(!setup.companions().unread().contains(this.topic), Need.UNREAD);
 		}
 		verdict.settle(setup);
 		return verdict;
-	}
-
-	public Topic topic() {
-		return Coverage.topic(this.id);
 	}
 
 	public Message title() {

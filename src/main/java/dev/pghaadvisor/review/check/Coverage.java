@@ -18,22 +18,11 @@ final class Coverage {
 	private Coverage() {
 	}
 
-	static Topic topic(String id) {
-		return switch (id.substring(0, id.indexOf('-'))) {
-			case "haproxy" -> Topic.HAPROXY;
-			case "vip", "vrrp" -> id.startsWith("vip-manager") ? Topic.VIP_MANAGER : Topic.KEEPALIVED;
-			case "etcd", "etcd3" -> Topic.ETCD;
-			case "pgbouncer" -> Topic.PGBOUNCER;
-			case "backup" -> Topic.BACKUPS;
-			case "hba" -> Topic.HBA;
-			default -> Topic.PATRONI;
-		};
-	}
-
-	static boolean isOverridden(String id, Setup setup) {
+	static boolean isOverridden(ConfigCheck check, Setup setup) {
+		String id = check.id();
 		Set<Topic> unread = setup.companions().unread();
 		return (OVERRIDABLE.contains(id) && unread.contains(Topic.VARIABLES))
-				|| (Set.of("hba-absent", "backup-missing").contains(id) && unread.contains(topic(id)))
+				|| (Set.of("hba-absent", "backup-missing").contains(id) && unread.contains(check.topic()))
 				|| (id.equals("hba-absent") && unread.contains(Topic.PATRONI))
 				|| (id.equals("vip-not-tied-to-leader") && unread.contains(Topic.HAPROXY));
 	}
@@ -41,12 +30,12 @@ final class Coverage {
 	/**
 	 * A program only counts as absent if the collected hosts show another entry point.
 	 */
-	static boolean applies(String id, Setup setup) {
+	static boolean applies(ConfigCheck check, Setup setup) {
 		Companions companions = setup.companions();
 		boolean managed = !companions.vipManagers().isEmpty();
 		boolean entry = managed || !setup.haproxy().isEmpty() || !setup.vrrp().isEmpty();
 		boolean complete = entry && !companions.of(Passage.Kind.STATE).isEmpty();
-		return companions.unread().contains(topic(id)) || switch (topic(id)) {
+		return companions.unread().contains(check.topic()) || switch (check.topic()) {
 			case ETCD -> setup.otherDcs().isEmpty();
 			case HAPROXY -> !setup.haproxy().isEmpty() || isPossible("haproxy", complete, companions);
 			case KEEPALIVED -> !setup.vrrp().isEmpty() || (!managed && isPossible("keepalived", complete, companions));

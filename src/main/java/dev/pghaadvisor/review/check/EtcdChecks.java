@@ -5,11 +5,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.EtcdFile;
+import dev.pghaadvisor.review.config.Majority;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
@@ -22,27 +26,11 @@ import dev.pghaadvisor.review.paste.Line;
 /** Checks etcd, and how Patroni connects to it. */
 final class EtcdChecks {
 
-	private static final String MANUAL = "https://etcd.io/docs/v3.6/";
-
-	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("etcd-too-few-members", Severity.OUTAGE, Impact.NOW, Remedy.ETCD, MANUAL + "faq/",
-					EtcdChecks::members),
-			new ConfigCheck("etcd-force-new-cluster", Severity.OUTAGE, Impact.DOUBT, Remedy.ETCD,
-					MANUAL + "op-guide/recovery/", EtcdChecks::forced),
-			new ConfigCheck("etcd-api-mismatch", Severity.OUTAGE, Impact.NO_WRITES, Remedy.ETCD,
-					MANUAL + "upgrades/upgrade_3_6/", EtcdChecks::api),
-			new ConfigCheck("etcd-login-unsupported", Severity.OUTAGE, Impact.NO_WRITES, Remedy.COMMAND,
-					ConfigCheck.PATRONI + "docs/releases.rst", EtcdChecks::login),
-			new ConfigCheck("etcd-advertises-loopback", Severity.OUTAGE, Impact.DOUBT, Remedy.ETCD,
-					MANUAL + "op-guide/clustering/", EtcdChecks::advertised),
-			new ConfigCheck("etcd-single-endpoint", Severity.OUTAGE, Impact.REPAIR, Remedy.LOCAL,
-					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", EtcdChecks::endpoints),
-			new ConfigCheck("etcd-no-compaction", Severity.OUTAGE, Impact.WEAK_DEFAULT, Remedy.ETCD,
-					MANUAL + "op-guide/maintenance/", EtcdChecks::compaction),
-			new ConfigCheck("etcd-unprotected", Severity.SECURITY, Impact.HARDENING, Remedy.ETCD,
-					MANUAL + "op-guide/security/", EtcdChecks::unprotected),
-			new ConfigCheck("etcd-bootstrap-inconsistent", Severity.HYGIENE, Impact.INTENT, Remedy.ETCD,
-					MANUAL + "op-guide/clustering/", EtcdChecks::bootstrap));
+	static final Map<String, BiConsumer<Setup, Verdict>> ALL = Map.of("etcd-too-few-members", EtcdChecks::members,
+			"etcd-force-new-cluster", EtcdChecks::forced, "etcd-api-mismatch", EtcdChecks::api,
+			"etcd-login-unsupported", EtcdChecks::login, "etcd-advertises-loopback", EtcdChecks::advertised,
+			"etcd-single-endpoint", EtcdChecks::endpoints, "etcd-no-compaction", EtcdChecks::compaction,
+			"etcd-unprotected", EtcdChecks::unprotected, "etcd-bootstrap-inconsistent", EtcdChecks::bootstrap);
 
 	private EtcdChecks() {
 	}
@@ -86,12 +74,7 @@ final class EtcdChecks {
 		if (file.yaml()) {
 			return flag + ": " + value;
 		}
-		boolean flags = file.settings()
-			.map()
-			.values()
-			.stream()
-			.limit(1)
-			.anyMatch((one) -> one.line().text().startsWith("--"));
+		boolean flags = file.settings().map().values().stream().allMatch((one) -> one.line().text().startsWith("--"));
 		return flags ? "--" + flag + "=" + value
 				: "ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_') + "=" + value;
 	}
@@ -154,26 +137,16 @@ final class EtcdChecks {
 			.isPresent();
 	}
 
-	private static boolean isOnlyTls(Setup setup) {
-		return !setup.etcd().isEmpty() && setup.etcd()
-			.stream()
-			.map((file) -> file.at("listen-client-urls").word())
-			.allMatch((urls) -> urls.contains("https:") && !urls.contains("http:"));
-	}
-
 	private static void advertised(Setup setup, Verdict verdict) {
+		Predicate<PatroniFile> remote = (client) -> !client.usesEtcdProxy()
+				&& !client.etcdEndpoints().addresses().stream().allMatch(Address::isLoopback);
 		for (EtcdFile file : files(setup, verdict)) {
 			Entry urls = file.at("advertise-client-urls");
-			verdict.given(urls.isSet(), Need.ETCD);
-			if (urls.addresses().stream().anyMatch((url) -> url.isLoopback() || url.isWildcard())
-					&& clients(setup, verdict).stream()
-						.anyMatch((client) -> !client.usesEtcdProxy() && client.etcdEndpoints()
-							.addresses()
-							.stream()
-							.anyMatch((endpoint) -> !endpoint.isLoopback()))) {
+			long local = urls.addresses().stream().filter((url) -> url.isLoopback() || url.isWildcard()).count();
+			if (verdict.given(urls.isSet(), Need.ETCD) && local > 0
+					&& clients(setup, verdict).stream().anyMatch(remote)) {
 				// With a usable URL beside it, Patroni only loses time on the other.
-				boolean usable = urls.addresses().stream().anyMatch((url) -> !url.isLoopback() && !url.isWildcard());
-				verdict.found(usable ? Severity.HYGIENE : Severity.OUTAGE, urls.line(),
+				verdict.found((local < urls.addresses().size()) ? Severity.HYGIENE : Severity.OUTAGE, urls.line(),
 						write(file, "advertise-client-urls", "<this member's URL>"));
 			}
 		}
@@ -204,11 +177,7 @@ final class EtcdChecks {
 	private static Change allEndpoints(Setup setup, PatroniFile client) {
 		List<String> all = setup.etcd()
 			.stream()
-			.flatMap((file) -> file.at("advertise-client-urls")
-				.addresses()
-				.stream()
-				.filter((url) -> url.isKnown() && !url.isLoopback())
-				.limit(1))
+			.flatMap((file) -> file.at("advertise-client-urls").remoteAddresses().limit(1))
 			.map((url) -> url.host() + ":" + url.port())
 			.filter((url) -> url.matches("[\\w.-]+:\\d+"))
 			.distinct()
@@ -238,11 +207,10 @@ final class EtcdChecks {
 			.stream()
 			.flatMap((file) -> file.at("listen-client-urls").addresses().stream())
 			.anyMatch((url) -> !url.isLoopback());
-		boolean required = isOnlyTls(setup) && setup.etcd()
+		boolean required = !setup.etcd().isEmpty() && setup.etcd()
 			.stream()
-			.allMatch((file) -> file.at("client-cert-auth")
-				.or(file.at("client-transport-security/client-cert-auth"))
-				.isOn());
+			.allMatch((file) -> file.clientCertificates().isOn()
+					&& file.at("listen-client-urls").word().matches("(?!.*http:).*https:.*"));
 		boolean fromVariables = setup.variables()
 			.stream()
 			.anyMatch((name) -> name.matches("PATRONI_ETCD3?_(USERNAME|CERT)"));
@@ -254,10 +222,10 @@ final class EtcdChecks {
 			if (!logsIn && !setup.isDemo() && verdict.given(remote || !setup.etcd().isEmpty(), Need.ETCD) && remote
 					&& verdict.given(client.isWhole(), Need.WHOLE_PATRONI)
 					&& verdict.given(MemberChecks.showsLogins(setup, client), Need.ENVIRONMENT)) {
-				verdict.found(client.etcd().line().keyOnly(),
+				verdict.found(isExposed(setup, client) ? Impact.EXPOSED : Impact.HARDENING,
+						client.etcd().line().keyOnly(),
 						"# etcd, with https in its client URLs:\nETCD_CERT_FILE=<certificate>\nETCD_KEY_FILE=<key>\nETCD_TRUSTED_CA_FILE=<CA>\n"
 								+ "ETCD_CLIENT_CERT_AUTH=true\n# Patroni:\n  protocol: https\n  cacert: <CA>\n  cert: <certificate>\n  key: <key>");
-				verdict.exposed(isExposed(setup, client));
 			}
 		}
 	}
@@ -274,34 +242,44 @@ final class EtcdChecks {
 	}
 
 	private static void bootstrap(Setup setup, Verdict verdict) {
-		Map<String, String> urls = new HashMap<>();
-		verdict.follow("");
 		// A running etcd ignores these settings, but a new one doesn't start.
-		Impact impact = (setup.etcdVoters().isEmpty() && !setup.streams()) ? Impact.DOUBT : Impact.INTENT;
-		for (EtcdFile file : files(setup, verdict)) {
-			Entry cluster = file.at("initial-cluster");
-			String name = (file.isWhole() && !file.at("name").isSet()) ? "default" : file.at("name").text();
-			String url = file.at("initial-advertise-peer-urls").text().split(",", 2)[0].strip();
-			if (!verdict.given(cluster.isSet(), Need.ETCD) || !verdict
-				.given(!Address.isPlaceholder(cluster.text() + " " + name + " " + url), Need.ADDRESSES)) {
-				continue;
-			}
-			String corrected = write(file, "initial-cluster", "<name>=<peer URL>,<name>=<peer URL>,<name>=<peer URL>");
-			boolean listed = name.isEmpty()
-					? url.isEmpty() || file.peers().stream().anyMatch((peer) -> peer.endsWith("=" + url))
-					: file.peers()
-						.stream()
-						.anyMatch((peer) -> url.isEmpty() ? peer.startsWith(name + "=")
-								: peer.startsWith(name + "=") && peer.equalsIgnoreCase(name + "=" + url));
-			if (!listed || (file.isWhole() && url.isEmpty() && file.peers().size() > 1)
-					|| !file.peers().stream().allMatch((peer) -> peer.matches("[^=\\s]+=\\w+://[^=\\s]+:\\d+"))) {
-				verdict.found(Severity.HYGIENE, impact, cluster.line(), corrected);
-			}
-			if (!name.isEmpty() && !url.isEmpty() && !urls.computeIfAbsent(name, (first) -> url).equals(url)) {
-				verdict.found(Severity.HYGIENE, impact, file.at("name").or(cluster).line(),
-						write(file, "name", "<unique name>"));
-			}
+		boolean runs = !setup.etcdVoters().isEmpty() || setup.streams();
+		List<EtcdFile> files = files(setup, verdict).stream()
+			.filter((file) -> verdict.given(file.at("initial-cluster").isSet(), Need.ETCD) && verdict
+				.given(!Address.isPlaceholder(file.peers() + " " + file.name() + " " + file.peerUrl()), Need.ADDRESSES))
+			.toList();
+		List<EtcdFile> founders = files.stream()
+			.filter((file) -> !runs && !file.at("initial-cluster-state").word().equals("existing"))
+			.toList();
+		Map<Line, String> wrong = new HashMap<>();
+		Majority.outliers(founders, (file) -> new TreeSet<>(file.peers()).toString(),
+				(file, usual) -> wrong.put(file.settings().line(), "initial-cluster"));
+		Majority.outliers(founders, (file) -> file.at("initial-cluster-token").text(),
+				(file, usual) -> wrong.put(file.settings().line(), "initial-cluster-token"));
+		for (EtcdFile file : files) {
+			Optional.ofNullable(wrong.get(file.settings().line()))
+				.or(() -> unlisted(file))
+				.ifPresent((flag) -> verdict.found(runs ? Severity.HYGIENE : Severity.OUTAGE,
+						runs ? Impact.INTENT : Impact.DOUBT, file.at(flag).or(file.at("initial-cluster")).line(), ""));
 		}
+	}
+
+	/** The setting that keeps a member from finding itself in its own list. */
+	private static Optional<String> unlisted(EtcdFile file) {
+		List<String> peers = file.peers();
+		boolean wellFormed = peers.stream().allMatch((peer) -> peer.matches("[^=\\s]+=\\w+://[^=\\s]+:\\d+"));
+		List<String> named = peers.stream()
+			.filter((peer) -> file.name().isEmpty() || peer.startsWith(file.name() + "="))
+			.toList();
+		Predicate<String> own = (peer) -> file.peerUrl().isEmpty() ? !file.isWhole() || peers.size() < 2
+				: peer.endsWith("=" + file.peerUrl());
+		if (wellFormed && named.stream().anyMatch(own)) {
+			return Optional.empty();
+		}
+		if (wellFormed && peers.stream().anyMatch(own)) {
+			return Optional.of("name");
+		}
+		return Optional.of((wellFormed && !named.isEmpty()) ? "initial-advertise-peer-urls" : "initial-cluster");
 	}
 
 }

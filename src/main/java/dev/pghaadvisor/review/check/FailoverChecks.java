@@ -1,7 +1,9 @@
 package dev.pghaadvisor.review.check;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.settings.PatroniTimers;
@@ -13,29 +15,15 @@ import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Shared;
 import dev.pghaadvisor.review.edit.Change;
 import dev.pghaadvisor.review.edit.PatroniEdits;
-import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.text.Message;
 
 /** Checks the settings that decide how a failover goes. */
 final class FailoverChecks {
 
-	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("sync-not-effective", Severity.DATA_LOSS, Impact.INTENT, Remedy.SHARED,
-					ConfigCheck.PATRONI + "docs/replication_modes.rst", FailoverChecks::synchronous),
-			new ConfigCheck("etcd3-lock-bug", Severity.DATA_LOSS, Impact.NOW, Remedy.COMMAND,
-					"https://github.com/patroni/patroni/commit/1c7bf2f5", FailoverChecks::lockBug),
-			new ConfigCheck("watchdog-off", Severity.DATA_LOSS, Impact.WEAK_DEFAULT, Remedy.LOCAL,
-					ConfigCheck.PATRONI + "docs/watchdog.rst", FailoverChecks::watchdog),
-			new ConfigCheck("timers-unsafe", Severity.OUTAGE, Impact.INTENT, Remedy.SHARED,
-					ConfigCheck.PATRONI + "docs/dynamic_configuration.rst", FailoverChecks::timers),
-			new ConfigCheck("failover-lag-extreme", Severity.OUTAGE, Impact.INTENT, Remedy.SHARED,
-					ConfigCheck.PATRONI + "docs/replication_modes.rst", FailoverChecks::lag),
-			new ConfigCheck("sync-strict-no-spare", Severity.OUTAGE, Impact.NO_FAILOVER, Remedy.COMMAND,
-					ConfigCheck.PATRONI + "docs/replication_modes.rst", FailoverChecks::strict),
-			new ConfigCheck("failsafe-off", Severity.OUTAGE, Impact.WEAK_DEFAULT, Remedy.SHARED,
-					ConfigCheck.PATRONI + "docs/dcs_failsafe_mode.rst", FailoverChecks::failsafe),
-			new ConfigCheck("rewind-off", Severity.OUTAGE, Impact.REPAIR, Remedy.SHARED,
-					ConfigCheck.PATRONI + "patroni/postgresql/rewind.py", FailoverChecks::rewind));
+	static final Map<String, BiConsumer<Setup, Verdict>> ALL = Map.of("sync-not-effective", FailoverChecks::synchronous,
+			"etcd3-lock-bug", FailoverChecks::lockBug, "watchdog-off", FailoverChecks::watchdog, "timers-unsafe",
+			FailoverChecks::timers, "failover-lag-extreme", FailoverChecks::lag, "sync-strict-no-spare",
+			FailoverChecks::strict, "failsafe-off", FailoverChecks::failsafe, "rewind-off", FailoverChecks::rewind);
 
 	private FailoverChecks() {
 	}
@@ -132,15 +120,12 @@ final class FailoverChecks {
 
 	private static void lag(Setup setup, Verdict verdict) {
 		Shared shared = setup.shared();
-		Line line = shared.at("maximum_lag_on_failover").line();
 		verdict.given(shared.knows("maximum_lag_on_failover"), Need.SHOW_CONFIG);
-		if (shared.maximumLag() == 0) {
-			verdict.found(line, "maximum_lag_on_failover: 1048576");
-			verdict.repair(() -> PatroniEdits.shared(setup, "maximum_lag_on_failover", 1 << 20));
-		}
-		else if (shared.maximumLag() >= 1L << 30 && verdict.given(shared.knows("synchronous_mode"), Need.SHOW_CONFIG)
-				&& !shared.isSynchronous()) {
-			verdict.found(Severity.DATA_LOSS, line, "maximum_lag_on_failover: 1048576");
+		boolean blocks = shared.maximumLag() == 0;
+		if (blocks || (shared.maximumLag() >= 1L << 30
+				&& verdict.given(shared.knows("synchronous_mode"), Need.SHOW_CONFIG) && !shared.isSynchronous())) {
+			verdict.found(blocks ? Severity.OUTAGE : Severity.DATA_LOSS, blocks ? Impact.DOUBT : Impact.INTENT,
+					shared.at("maximum_lag_on_failover").line(), "maximum_lag_on_failover: 1048576");
 			verdict.repair(() -> PatroniEdits.shared(setup, "maximum_lag_on_failover", 1 << 20));
 		}
 	}

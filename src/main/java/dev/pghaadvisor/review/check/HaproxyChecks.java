@@ -2,10 +2,12 @@ package dev.pghaadvisor.review.check;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.settings.HaproxyTimers;
@@ -21,12 +23,9 @@ import dev.pghaadvisor.review.edit.Change;
 import dev.pghaadvisor.review.edit.Edit;
 import dev.pghaadvisor.review.edit.HaproxyEdits;
 import dev.pghaadvisor.review.paste.Line;
-import dev.pghaadvisor.review.path.Link;
 
 /** Checks the proxies in front of PostgreSQL. */
 final class HaproxyChecks {
-
-	private static final String MANUAL = "https://docs.haproxy.org/3.0/configuration.html";
 
 	private static final String CHECK = "option httpchk OPTIONS /primary\nhttp-check expect status 200\ndefault-server check port <API port, usually 8008>";
 
@@ -40,60 +39,33 @@ final class HaproxyChecks {
 
 	private static final int SHORTEST_IDLE = 600;
 
-	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("haproxy-role-blind", Severity.OUTAGE, Impact.NO_WRITES, Remedy.HAPROXY,
-					ConfigCheck.PATRONI + "docs/rest_api.rst", HaproxyChecks::roleBlind),
-			new ConfigCheck("haproxy-check-cannot-pass", Severity.OUTAGE, Impact.NO_WRITES, Remedy.HAPROXY,
-					MANUAL + "#5.2-check", HaproxyChecks::cannotPass),
-			new ConfigCheck("haproxy-http-mode", Severity.OUTAGE, Impact.NO_WRITES, Remedy.HAPROXY,
-					MANUAL + "#4.2-mode", HaproxyChecks::httpMode),
-			new ConfigCheck("haproxy-sync-path", Severity.OUTAGE, Impact.NOW, Remedy.HAPROXY,
-					ConfigCheck.PATRONI + "docs/rest_api.rst", HaproxyChecks::syncPath),
-			new ConfigCheck("haproxy-idle-timeout-short", Severity.OUTAGE, Impact.WEAK_DEFAULT, Remedy.HAPROXY,
-					MANUAL + "#4.2-timeout%20tunnel", HaproxyChecks::idle),
-			new ConfigCheck("haproxy-stats-open", Severity.SECURITY, Impact.HARDENING, Remedy.HAPROXY,
-					MANUAL + "#4.2-stats%20admin", HaproxyChecks::statistics),
-			new ConfigCheck("haproxy-keeps-sessions", Severity.SLOW_FAILOVER, Impact.WEAK_DEFAULT, Remedy.HAPROXY,
-					MANUAL + "#5.2-on-marked-down", HaproxyChecks::sessions),
-			new ConfigCheck("haproxy-slow-checks", Severity.SLOW_FAILOVER, Impact.WEAK_DEFAULT, Remedy.HAPROXY,
-					MANUAL + "#5.2-inter", HaproxyChecks::slow));
+	static final Map<String, BiConsumer<Setup, Verdict>> ALL = Map.of("haproxy-role-blind", HaproxyChecks::roleBlind,
+			"haproxy-check-cannot-pass", HaproxyChecks::cannotPass, "haproxy-http-mode", HaproxyChecks::httpMode,
+			"haproxy-sync-path", HaproxyChecks::syncPath, "haproxy-idle-timeout-short", HaproxyChecks::idle,
+			"haproxy-stats-open", HaproxyChecks::statistics, "haproxy-keeps-sessions", HaproxyChecks::sessions,
+			"haproxy-slow-checks", HaproxyChecks::slow);
 
 	private HaproxyChecks() {
 	}
 
-	private static Need need(Setup setup) {
-		return setup.haproxy().stream().allMatch(HaproxyFile::fragment) ? Need.HAPROXY : Need.WRITE_PROXY;
-	}
-
-	private static List<Proxy> writes(Setup setup, Verdict verdict) {
-		return verdict.given(setup.writes(), need(setup));
-	}
-
-	/** The write proxies of the files that have all their lines. */
-	private static List<Proxy> wholeWrites(Setup setup, Verdict verdict) {
-		return verdict.given(setup.haproxy()
-			.stream()
-			.filter((file) -> !file.fragment())
-			.flatMap((file) -> file.writes().stream())
-			.toList(), need(setup));
+	/** Some proxies of the files that have all their lines. */
+	private static List<Proxy> whole(Setup setup, Verdict verdict, Function<HaproxyFile, List<Proxy>> proxies) {
+		List<HaproxyFile> files = setup.wholeHaproxy();
+		return verdict.given(files.stream().map(proxies).flatMap(List::stream).toList(),
+				files.isEmpty() ? Need.HAPROXY : Need.WRITE_PROXY);
 	}
 
 	private static void roleBlind(Setup setup, Verdict verdict) {
-		Set<Line> blind = verdict.follow(CHECK).stream().map(Link::caller).collect(Collectors.toSet());
-		for (Proxy proxy : wholeWrites(setup, verdict)) {
+		boolean blind = !verdict.follow((link) -> link.why().equals("unchecked")
+				? link.caller().shown() + " check port <API port, usually 8008>" : CHECK)
+			.isEmpty();
+		for (Proxy proxy : whole(setup, verdict, HaproxyFile::writes)) {
 			// The tcp-check lines would have to go too.
-			if (blind.contains(proxy.request().or(proxy.header()).line()) && !proxy.get("tcp-check").isPresent()) {
+			if (blind && !proxy.get("tcp-check").isPresent()
+					&& (proxy.isRoleBlind() || !proxy.servers().stream().allMatch((server) -> server.has("check")))) {
 				verdict.repair(() -> askPatroni(setup, proxy, HaproxyEdits.leaderCheck(proxy)));
 			}
 		}
-	}
-
-	private static List<Proxy> wholeDatabases(Setup setup, Verdict verdict) {
-		return verdict.given(setup.haproxy()
-			.stream()
-			.filter((file) -> !file.fragment())
-			.flatMap((file) -> file.databases().stream())
-			.toList(), need(setup));
 	}
 
 	/**
@@ -126,7 +98,7 @@ final class HaproxyChecks {
 	}
 
 	private static void httpMode(Setup setup, Verdict verdict) {
-		for (Proxy proxy : wholeDatabases(setup, verdict)) {
+		for (Proxy proxy : whole(setup, verdict, HaproxyFile::databases)) {
 			Stream.concat(Stream.of(proxy), proxy.frontends().stream())
 				.map((section) -> section.get("mode"))
 				.filter((mode) -> mode.last().equals("http"))
@@ -146,7 +118,7 @@ final class HaproxyChecks {
 	private static void syncPath(Setup setup, Verdict verdict) {
 		Shared shared = setup.shared();
 		String right = shared.isQuorum() ? "quorum" : "sync";
-		for (Proxy proxy : wholeDatabases(setup, verdict)) {
+		for (Proxy proxy : whole(setup, verdict, HaproxyFile::databases)) {
 			Line line = proxy.request().line();
 			Matcher path = STANDBY_PATH.matcher(String.join(" ", proxy.request().words()));
 			if (!proxy.checksHttp() || !path.find()
@@ -173,10 +145,10 @@ final class HaproxyChecks {
 			// The port on a server's own line overrides default-server.
 			case "port" -> link.caller().text().contains(" port ")
 					? link.caller().shown().replaceFirst(" port \\d+", " port <API port>") : CHECK;
-			case "address", "other-host" -> "";
+			case "address", "other-host", "renamed" -> "";
 			default -> CHECK;
 		});
-		for (Proxy proxy : wholeDatabases(setup, verdict)) {
+		for (Proxy proxy : whole(setup, verdict, HaproxyFile::databases)) {
 			if (proxy.checksHttp() && proxy.servers().stream().anyMatch(proxy::checksDatabasePort)) {
 				verdict.repair(() -> askPatroni(setup, proxy, Change.NONE));
 			}
@@ -185,7 +157,7 @@ final class HaproxyChecks {
 
 	private static void idle(Setup setup, Verdict verdict) {
 		Set<Proxy> writes = Set.copyOf(setup.writes());
-		for (Proxy proxy : wholeDatabases(setup, verdict)) {
+		for (Proxy proxy : whole(setup, verdict, HaproxyFile::databases)) {
 			Directive tunnel = proxy.get("timeout tunnel");
 			Stream<Directive> timeouts = tunnel.isPresent() ? Stream.of(tunnel)
 					: Stream.concat(proxy.frontends().stream().map((frontend) -> frontend.get("timeout client")),
@@ -195,7 +167,7 @@ final class HaproxyChecks {
 				.ifPresent((timeout) -> {
 					// A number without a unit means milliseconds, which cuts off ordinary
 					// sessions.
-					verdict.found(Severity.OUTAGE,
+					verdict.found(
 							(timeout.seconds(0) < 1 && writes.contains(proxy)) ? Impact.NO_WRITES : Impact.WEAK_DEFAULT,
 							timeout.line(), "timeout tunnel 24d");
 					verdict.repair(() -> HaproxyEdits.directive(proxy, "timeout tunnel", "24d"));
@@ -222,7 +194,7 @@ final class HaproxyChecks {
 	}
 
 	private static void sessions(Setup setup, Verdict verdict) {
-		wholeWrites(setup, verdict).forEach((proxy) -> proxy.servers()
+		whole(setup, verdict, HaproxyFile::writes).forEach((proxy) -> proxy.servers()
 			.stream()
 			.filter((server) -> !server.option("on-marked-down").last().equals("shutdown-sessions"))
 			.findFirst()
@@ -233,8 +205,8 @@ final class HaproxyChecks {
 	}
 
 	private static void slow(Setup setup, Verdict verdict) {
-		Set<Proxy> whole = Set.copyOf(wholeWrites(setup, verdict));
-		for (Proxy proxy : writes(setup, verdict)) {
+		Set<Proxy> whole = Set.copyOf(whole(setup, verdict, HaproxyFile::writes));
+		for (Proxy proxy : setup.writes()) {
 			if (proxy.isRoleBlind() || proxy.path() == RestPath.NOBODY) {
 				verdict.skip();
 				continue;

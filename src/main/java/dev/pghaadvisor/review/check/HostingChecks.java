@@ -1,6 +1,8 @@
 package dev.pghaadvisor.review.check;
 
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
 
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
@@ -15,27 +17,15 @@ import dev.pghaadvisor.review.paste.Passage;
 /** Checks where the members run and keep their data. */
 final class HostingChecks {
 
-	private static final String COMPOSE = "https://docs.docker.com/reference/compose-file/";
-
-	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("patroni-not-started", Severity.OUTAGE, Impact.NO_WRITES, Remedy.COMMAND,
-					COMPOSE + "services/#command", HostingChecks::image),
-			new ConfigCheck("members-share-host", Severity.OUTAGE, Impact.NO_FAILOVER, Remedy.COMMAND,
-					COMPOSE + "deploy/#placement", HostingChecks::oneHost),
-			new ConfigCheck("data-not-persistent", Severity.DATA_LOSS, Impact.INTENT, Remedy.COMMAND,
-					COMPOSE + "services/#volumes", HostingChecks::storage),
-			new ConfigCheck("unit-unsafe", Severity.OUTAGE, Impact.REPAIR, Remedy.UNIT,
-					ConfigCheck.PATRONI + "extras/startup-scripts/patroni.service", HostingChecks::unit));
+	static final Map<String, BiConsumer<Setup, Verdict>> ALL = Map.of("patroni-not-started", HostingChecks::image,
+			"members-share-host", HostingChecks::oneHost, "data-not-persistent", HostingChecks::storage, "unit-unsafe",
+			HostingChecks::unit);
 
 	private HostingChecks() {
 	}
 
 	private static void unit(Setup setup, Verdict verdict) {
-		List<IniFile> units = setup.companions().of(Passage.Kind.UNIT);
-		if (units.isEmpty()) {
-			verdict.skip();
-		}
-		for (IniFile file : units) {
+		for (IniFile file : verdict.about(setup.companions().of(Passage.Kind.UNIT))) {
 			Entry unit = file.root().at("Service");
 			// A drop-in inherits the rest.
 			boolean whole = !file.fragment() && !file.hint().contains(".d/") && file.root().at("Unit").isPresent();
@@ -46,28 +36,28 @@ final class HostingChecks {
 			if (unit.at("killsignal").word().matches("(sig)?(kill|quit)|9|3")) {
 				verdict.found(unit.at("killsignal").line(), "KillSignal=SIGTERM");
 			}
+			file.all("(requires|requisite|bindsto|partof) \\d+")
+				.stream()
+				.filter((needed) -> needed.word().matches(".*\\b(etcd|consul|zookeeper).*"))
+				.forEach((needed) -> verdict.found(needed.line(),
+						"Wants=" + needed.text().replaceAll("[^\\w.@ -].*", "")));
 			// PostgreSQL refuses to run as root, and Patroni never forks.
 			if (unit.at("user").isSet() ? unit.at("user").word().equals("root") : whole) {
-				verdict.found(Severity.OUTAGE, Impact.DOUBT, unit.at("user").or(unit.at("execstart")).line().keyOnly(),
-						"User=postgres");
+				verdict.found(Impact.DOUBT, unit.at("user").or(unit.at("execstart")).line().keyOnly(), "User=postgres");
 			}
 			if (unit.at("type").word().equals("forking")) {
-				verdict.found(Severity.OUTAGE, Impact.DOUBT, unit.at("type").line(), "Type=simple");
+				verdict.found(Impact.DOUBT, unit.at("type").line(), "Type=simple");
 			}
 			if (unit.at("privatedevices").isOn() && setup.patroni()
 				.stream()
 				.anyMatch((one) -> one.at("watchdog/mode").word().startsWith("require"))) {
-				verdict.found(Severity.OUTAGE, Impact.DOUBT, unit.at("privatedevices").line(), "PrivateDevices=no");
+				verdict.found(Impact.DOUBT, unit.at("privatedevices").line(), "PrivateDevices=no");
 			}
 		}
 	}
 
 	private static void image(Setup setup, Verdict verdict) {
-		List<Service> services = setup.patroni().stream().flatMap((file) -> file.container().stream()).toList();
-		if (services.isEmpty()) {
-			verdict.skip();
-		}
-		for (Service service : services) {
+		for (Service service : verdict.about(setup.containers())) {
 			Entry image = service.definition().at("image");
 			if (image.word().matches("(docker.io/)?(library/)?postgres(:.*)?") && service.command().isEmpty()
 					&& !service.definition().at("build").isSet()) {
@@ -81,9 +71,8 @@ final class HostingChecks {
 	 * can pass.
 	 */
 	private static void oneHost(Setup setup, Verdict verdict) {
-		List<Entry> pins = setup.patroni()
+		List<Entry> pins = setup.containers()
 			.stream()
-			.flatMap((file) -> file.container().stream())
 			.flatMap((service) -> service.definition()
 				.at("deploy/placement/constraints")
 				.list()
@@ -100,18 +89,11 @@ final class HostingChecks {
 			pins.forEach((pin) -> verdict.found(pin.line(),
 					"constraints: [node.hostname == <another node for each member>]"));
 		}
-		if (setup.isDemo()) {
-			verdict.found(setup.patroni().get(0).at("postgresql/listen").line(), "");
-		}
-		if (addresses.size() == all && addresses.stream()
-			.allMatch((one) -> one.isIp() && !one.isLoopback() && one.host().equals(addresses.get(0).host()))) {
-			verdict.found(setup.list()
-				.map(MemberList::header)
-				.orElseGet(() -> setup.patroni()
-					.get(0)
-					.at("postgresql/connect_address")
-					.or(setup.patroni().get(0).root())
-					.line()), "");
+		if (setup.isDemo() || (addresses.size() == all && addresses.stream()
+			.allMatch((one) -> one.isIp() && !one.isLoopback() && one.host().equals(addresses.get(0).host())))) {
+			Entry first = setup.filesOrNone().get(0).root();
+			Entry address = first.at("postgresql/connect_address").or(first.at("postgresql/listen")).or(first);
+			verdict.found(setup.list().map(MemberList::header).orElse(address.line()), "");
 		}
 	}
 

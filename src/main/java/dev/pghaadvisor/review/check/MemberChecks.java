@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Address;
@@ -13,22 +14,15 @@ import dev.pghaadvisor.review.config.Majority;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.config.Versions;
 
 /** Checks the members' own Patroni files. */
 final class MemberChecks {
 
-	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("member-name-duplicate", Severity.DATA_LOSS, Impact.DOUBT, Remedy.LOCAL,
-					ConfigCheck.PATRONI + "patroni/__main__.py", MemberChecks::duplicateNames),
-			new ConfigCheck("cluster-identity-differs", Severity.DATA_LOSS, Impact.NO_WRITES, Remedy.LOCAL,
-					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", MemberChecks::identity),
-			new ConfigCheck("dcs-single-endpoint", Severity.OUTAGE, Impact.NOW, Remedy.LOCAL,
-					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", MemberChecks::otherDcs),
-
-			new ConfigCheck("password-from-sample", Severity.SECURITY, Impact.HARDENING, Remedy.LOCAL,
-					ConfigCheck.PATRONI + "postgres0.yml", MemberChecks::samplePasswords),
-			new ConfigCheck("restapi-unprotected", Severity.SECURITY, Impact.HARDENING, Remedy.LOCAL,
-					ConfigCheck.PATRONI + "docs/security.rst", MemberChecks::restApi));
+	static final Map<String, BiConsumer<Setup, Verdict>> ALL = Map.of("member-name-duplicate",
+			MemberChecks::duplicateNames, "cluster-identity-differs", MemberChecks::identity, "member-version-differs",
+			MemberChecks::versions, "dcs-single-endpoint", MemberChecks::otherDcs, "password-from-sample",
+			MemberChecks::samplePasswords, "restapi-unprotected", MemberChecks::restApi);
 
 	private MemberChecks() {
 	}
@@ -38,16 +32,20 @@ final class MemberChecks {
 		verdict.given(setup.patroni().size() > 1, Need.ALL_PATRONI);
 		for (PatroniFile file : setup.patroni()) {
 			Entry name = file.at("name");
-			if (!name.isSet() || Address.isPlaceholder(name.text()) || !file.address().isKnown()) {
-				verdict.needs(Need.ADDRESSES);
+			if (!verdict.given(name.isSet() && !Address.isPlaceholder(name.text()) && file.address().isKnown(),
+					Need.ADDRESSES)) {
 				continue;
 			}
 			PatroniFile other = seen.putIfAbsent(name.text(), file);
 			if (other != null
 					&& (file.isWhole() && other.isWhole() ? !other.address().equals(file.address())
 							: other.address().isNeighbourOf(file.address()))
-					&& !differ(file.at("scope").text(), other.at("scope").text())) {
-				verdict.found(name.line(), "name: <unique name>");
+					&& !file.at("scope").contradicts(other.at("scope"))) {
+				boolean rightful = name.line().file().contains(name.text() + "/") || setup.servers()
+					.stream()
+					.anyMatch((server) -> server.name().equals(name.text())
+							&& server.address().host().equals(file.address().host()));
+				verdict.found((rightful ? other : file).at("name").line(), "name: <unique name>");
 			}
 		}
 	}
@@ -59,32 +57,40 @@ final class MemberChecks {
 			.filter(PatroniFile::namesAMember)
 			.sorted(Comparator.comparing((file) -> !file.isWhole()))
 			.toList();
-		if (!verdict.given(files.size() > 1, Need.ALL_PATRONI)) {
-			return;
-		}
-		PatroniFile first = Majority
-			.of(files.stream().filter((file) -> file.isWhole() == files.get(0).isWhole()).toList(),
-					(file) -> List.of(file.at("scope").text(), file.namespace(), file.at("etcd3").isSet()))
-			.orElseThrow();
+		verdict.given(files.size() > 1, Need.ALL_PATRONI);
 		Impact impact = setup.mightBeSeveral() ? Impact.DOUBT : Impact.NO_WRITES;
-		for (PatroniFile file : files) {
-			if (differ(first.at("scope").text(), file.at("scope").text())) {
-				verdict.found(Severity.DATA_LOSS, impact, file.at("scope").line(), first.at("scope").line().shown());
-			}
-			if (differ(first.namespace(), file.namespace())) {
-				verdict.found(Severity.DATA_LOSS, impact, file.at("namespace").or(first.at("namespace")).line(),
-						"namespace: /" + first.namespace() + "/");
-			}
-			if (first.etcd().isSet() && file.etcd().isSet() && first.at("etcd3").isSet() != file.at("etcd3").isSet()) {
-				verdict.found(Severity.DATA_LOSS, impact, file.etcd().line().keyOnly(),
-						first.at("etcd3").isSet() ? "etcd3:" : "etcd:");
-			}
-		}
+		Majority.outliers(files, PatroniFile::scope,
+				(file, usual) -> verdict.found(impact, file.at("scope").line(), usual.at("scope").line().shown()));
+		Majority.outliers(files, (file) -> Address.isPlaceholder(file.namespace()) ? "" : file.namespace(),
+				(file, usual) -> verdict.found(impact, file.at("namespace").or(usual.at("namespace")).line(),
+						"namespace: /" + usual.namespace() + "/"));
+		Majority.outliers(files, PatroniFile::etcdApi,
+				(file, usual) -> verdict.found(impact, file.etcd().line().keyOnly(), usual.etcdApi() + ":"));
 	}
 
-	private static boolean differ(String one, String other) {
-		return !one.isEmpty() && !other.isEmpty() && !Address.isPlaceholder(one) && !Address.isPlaceholder(other)
-				&& !one.equals(other);
+	/**
+	 * Uses the best evidence. The name of an image or a data directory only suggests a
+	 * version.
+	 */
+	private static void versions(Setup setup, Verdict verdict) {
+		List<Entry> programs = setup.patroni().stream().map((file) -> file.at("postgresql/bin_dir")).toList();
+		List<Entry> hints = setup.patroni()
+			.stream()
+			.map((file) -> file.container()
+				.map((one) -> one.definition().at("image"))
+				.filter((image) -> !major(image).isEmpty())
+				.orElse(file.at("postgresql/data_dir")))
+			.toList();
+		List<Entry> evidence = Stream.of(setup.companions().state("postgresql"), programs, hints)
+			.filter((some) -> some.stream().filter((one) -> !major(one).isEmpty()).count() > 1)
+			.findFirst()
+			.orElse(List.of());
+		Majority.outliers(verdict.given(evidence, Need.MEMBER_VERSIONS), MemberChecks::major,
+				(one, usual) -> verdict.found((evidence == hints) ? Impact.DOUBT : Impact.NO_FAILOVER, one.line(), ""));
+	}
+
+	private static String major(Entry entry) {
+		return Versions.postgresqlIn(entry.text()).orElse("");
 	}
 
 	private static void restApi(Setup setup, Verdict verdict) {
@@ -98,11 +104,11 @@ final class MemberChecks {
 						.anyMatch((name) -> name.matches("PATRONI_RESTAPI_(USERNAME|ALLOWLIST.*|VERIFY_CLIENT)"));
 			if (!guarded && !file.listensOnLoopback("restapi") && verdict.given(file.isWhole(), Need.WHOLE_PATRONI)
 					&& verdict.given(showsLogins(setup, file), Need.ENVIRONMENT)) {
-				verdict.found(api.at("listen").or(api).line(),
-						"restapi:\n  authentication:\n    username: patroni\n    password: <new password>");
-				verdict.exposed(Address.of(api.at("connect_address").text()).isPublic() || file.container()
+				boolean exposed = Address.of(api.at("connect_address").text()).isPublic() || file.container()
 					.filter((service) -> service.publishes(Address.of(api.at("listen").text()).port()))
-					.isPresent());
+					.isPresent();
+				verdict.found(exposed ? Impact.EXPOSED : Impact.HARDENING, api.at("listen").or(api).line(),
+						"restapi:\n  authentication:\n    username: patroni\n    password: <new password>");
 			}
 		}
 	}
@@ -128,23 +134,25 @@ final class MemberChecks {
 
 	/** Consul expects an agent on each member's own host. */
 	private static void otherDcs(Setup setup, Verdict verdict) {
-		verdict.follow("");
 		List<PatroniFile> files = setup.patroni()
 			.stream()
-			.filter((file) -> file.otherDcs().isPresent() && file.dcsEndpoints().isSet() && !file.at("raft").isSet())
+			.filter((file) -> file.dcsEndpoints().isSet() && !file.at("raft").isSet())
+			// Patroni learns etcd's other members, unless it is told not to.
+			.filter((file) -> file.otherDcs().isPresent() || (file.usesEtcdProxy()
+					&& setup.databaseHosts().contains(Address.of(file.dcsEndpoints().text()).host())))
 			.toList();
-		if (files.isEmpty()) {
-			verdict.skip();
-		}
 		boolean ownAgents = files.stream().map((file) -> file.dcsEndpoints().text()).distinct().count() > 1;
-		for (PatroniFile file : files) {
+		for (PatroniFile file : verdict.about(files)) {
 			List<Address> endpoints = file.dcsEndpoints().addresses();
 			boolean consul = file.at("consul").isSet();
 			if (endpoints.size() == 1 && verdict.given(endpoints.get(0).isKnown(), Need.ADDRESSES)
-					&& !endpoints.get(0).isLoopback()
-					&& !(consul && (ownAgents || endpoints.get(0).host().equals(file.address().host())))) {
-				verdict.found(file.dcsEndpoints().line(), consul ? "host: 127.0.0.1:8500"
-						: "hosts: [<first server>:2181, <second server>:2181, <third server>:2181]");
+					&& !endpoints.get(0).isLoopback() && !((consul || file.usesEtcdProxy())
+							&& (ownAgents || endpoints.get(0).host().equals(file.address().host())))) {
+				// A name can stand for several servers.
+				verdict.found(
+						(endpoints.get(0).isIp() || file.container().isPresent()) ? Impact.NO_FAILOVER : Impact.DOUBT,
+						file.dcsEndpoints().line(), consul ? "host: 127.0.0.1:8500"
+								: "hosts: [<first server>:<port>, <second server>:<port>, <third server>:<port>]");
 			}
 		}
 	}

@@ -1,8 +1,9 @@
 package dev.pghaadvisor.review.check;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Address;
@@ -19,34 +20,21 @@ import dev.pghaadvisor.review.paste.Line;
 /** Checks the pooler, and the limits between clients and PostgreSQL. */
 final class PgBouncerChecks {
 
-	private static final String MANUAL = "https://www.pgbouncer.org/config.html";
-
 	/** PostgreSQL's default superuser_reserved_connections. */
 	private static final int SUPERUSERS = 3;
 
 	/** Sessions to leave for Patroni and administrators. */
 	private static final int RESERVED = 10;
 
-	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("pgbouncer-fixed-host", Severity.OUTAGE, Impact.NO_WRITES, Remedy.PGBOUNCER,
-					MANUAL + "#host", PgBouncerChecks::fixedHost),
-			new ConfigCheck("connection-limits-mismatch", Severity.OUTAGE, Impact.WEAK_DEFAULT, Remedy.HAPROXY,
-					"https://www.postgresql.org/docs/17/runtime-config-connection.html", PgBouncerChecks::limits),
-			new ConfigCheck("pgbouncer-no-password", Severity.SECURITY, Impact.NOW, Remedy.PGBOUNCER,
-					MANUAL + "#auth_type", PgBouncerChecks::noPassword),
-			new ConfigCheck("pgbouncer-login-retry", Severity.SLOW_FAILOVER, Impact.WEAK_DEFAULT, Remedy.PGBOUNCER,
-					MANUAL + "#server_login_retry", PgBouncerChecks::loginRetry));
+	static final Map<String, BiConsumer<Setup, Verdict>> ALL = Map.of("pgbouncer-fixed-host",
+			PgBouncerChecks::fixedHost, "connection-limits-mismatch", PgBouncerChecks::limits, "pgbouncer-no-password",
+			PgBouncerChecks::noPassword, "pgbouncer-login-retry", PgBouncerChecks::loginRetry);
 
 	private PgBouncerChecks() {
 	}
 
 	private static void fixedHost(Setup setup, Verdict verdict) {
-		Set<String> members = setup.members()
-			.stream()
-			.map(Setup.Peer::address)
-			.filter((address) -> address.isKnown() && !address.isLoopback())
-			.map(Address::host)
-			.collect(Collectors.toSet());
+		Set<String> members = setup.memberHosts();
 		verdict.follow("<database> = host=127.0.0.1");
 		boolean callbacks = setup.patroni().stream().anyMatch((file) -> setup.postgresql(file, "callbacks").isSet());
 		for (PgBouncerFile file : verdict.given(setup.pgbouncer(), Need.PGBOUNCER)) {

@@ -1,6 +1,8 @@
 package dev.pghaadvisor.review.check;
 
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Entry;
@@ -13,23 +15,15 @@ import dev.pghaadvisor.review.paste.Passage;
 /** Checks how PostgreSQL writes, keeps and replays WAL. */
 final class PostgresChecks {
 
-	static final String MANUAL = "https://www.postgresql.org/docs/17/";
-
 	/**
 	 * An unused slot that holds back this much WAL counts as abandoned. The limit is our
 	 * judgement.
 	 */
 	private static final int MOST_MEGABYTES = 1024;
 
-	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("durability-off", Severity.DATA_LOSS, Impact.NOW, Remedy.IN_PLACE,
-					MANUAL + "non-durability.html", PostgresChecks::durability),
-			new ConfigCheck("replica-stops-replay", Severity.DATA_LOSS, Impact.DOUBT, Remedy.IN_PLACE,
-					MANUAL + "runtime-config-wal.html", PostgresChecks::replay),
-			new ConfigCheck("slot-abandoned", Severity.OUTAGE, Impact.NOW, Remedy.COMMAND,
-					MANUAL + "view-pg-replication-slots.html", PostgresChecks::abandoned),
-			new ConfigCheck("slot-wal-unlimited", Severity.OUTAGE, Impact.WEAK_DEFAULT, Remedy.SHARED,
-					MANUAL + "runtime-config-replication.html", PostgresChecks::slots));
+	static final Map<String, BiConsumer<Setup, Verdict>> ALL = Map.of("durability-off", PostgresChecks::durability,
+			"replica-stops-replay", PostgresChecks::replay, "slot-abandoned", PostgresChecks::abandoned,
+			"slot-wal-unlimited", PostgresChecks::slots);
 
 	private PostgresChecks() {
 	}

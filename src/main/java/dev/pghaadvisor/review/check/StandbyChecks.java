@@ -1,7 +1,9 @@
 package dev.pghaadvisor.review.check;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.Need;
@@ -12,13 +14,8 @@ import dev.pghaadvisor.review.config.Shared;
 /** Checks how a standby cluster follows its source. */
 final class StandbyChecks {
 
-	private static final String MANUAL = ConfigCheck.PATRONI + "docs/standby_cluster.rst";
-
-	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("standby-slot-missing", Severity.OUTAGE, Impact.REPAIR, Remedy.SHARED, MANUAL,
-					StandbyChecks::slot),
-			new ConfigCheck("standby-source-unsafe", Severity.OUTAGE, Impact.INTENT, Remedy.SHARED, MANUAL,
-					StandbyChecks::source));
+	static final Map<String, BiConsumer<Setup, Verdict>> ALL = Map.of("standby-slot-missing", StandbyChecks::slot,
+			"standby-source-unsafe", StandbyChecks::source);
 
 	private StandbyChecks() {
 	}
@@ -90,12 +87,7 @@ final class StandbyChecks {
 	private static boolean sharesKeys(PatroniFile own, PatroniFile other) {
 		return own.at("scope").isSet() && own.at("scope").text().equals(other.at("scope").text())
 				&& own.namespace().equals(other.namespace())
-				&& own.dcsEndpoints()
-					.addresses()
-					.stream()
-					.limit(9)
-					.filter((one) -> one.isKnown() && !one.isLoopback())
-					.anyMatch(other.dcsEndpoints().addresses()::contains);
+				&& own.dcsEndpoints().remoteAddresses().limit(9).anyMatch(other.dcsEndpoints().addresses()::contains);
 	}
 
 }

@@ -1,8 +1,9 @@
 package dev.pghaadvisor.review.check;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -11,17 +12,13 @@ import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Shared;
 import dev.pghaadvisor.review.paste.Line;
+import dev.pghaadvisor.review.path.Member;
 
 /** Checks what {@code patronictl list} shows. */
 final class StateChecks {
 
-	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("cluster-paused", Severity.OUTAGE, Impact.NO_FAILOVER, Remedy.COMMAND,
-					ConfigCheck.PATRONI + "docs/pause.rst", StateChecks::paused),
-			new ConfigCheck("no-failover-candidate", Severity.OUTAGE, Impact.NO_WRITES, Remedy.COMMAND,
-					ConfigCheck.PATRONI + "patroni/ha.py", StateChecks::candidates),
-			new ConfigCheck("member-unhealthy", Severity.OUTAGE, Impact.NOW, Remedy.COMMAND,
-					ConfigCheck.PATRONI + "docs/patronictl.rst", StateChecks::health));
+	static final Map<String, BiConsumer<Setup, Verdict>> ALL = Map.of("cluster-paused", StateChecks::paused,
+			"no-failover-candidate", StateChecks::candidates, "member-unhealthy", StateChecks::health);
 
 	private StateChecks() {
 	}
@@ -45,11 +42,12 @@ final class StateChecks {
 			return;
 		}
 		Shared shared = setup.shared();
-		Set<String> barred = setup.patroni()
+		List<String> barred = verdict.wiring()
+			.members()
 			.stream()
-			.filter((file) -> !file.isPromotable())
-			.map((file) -> file.at("name").word())
-			.collect(Collectors.toSet());
+			.filter((one) -> !one.promotable())
+			.map(Member::name)
+			.toList();
 		List<MemberList.Row> able = list.orElseThrow()
 			.replicas()
 			.stream()

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Setup;
@@ -47,8 +46,6 @@ public final class Verdict {
 
 	private final List<Message> costs = new ArrayList<>();
 
-	private boolean exposed;
-
 	private boolean applies = true;
 
 	/**
@@ -78,9 +75,15 @@ public final class Verdict {
 		found(severity, lowered ? Impact.WEAK_DEFAULT : this.check.impact(), line, corrected);
 	}
 
+	void found(Impact impact, Line line, String corrected) {
+		found(this.check.severity(), impact, line, corrected);
+	}
+
 	void found(Severity severity, Impact impact, Line line, String corrected) {
-		add(line, new Place(severity, impact, line.file(), line.number(), line.shown(), corrected, Message.NONE,
-				List.of()));
+		if (given(severity == Severity.SECURITY || !this.wiring.blame().isRejected(line), Need.CAUSE)) {
+			add(line, new Place(severity, impact, line.file(), line.number(), line.shown(), corrected, Message.NONE,
+					List.of()));
+		}
 	}
 
 	private void add(Line line, Place place) {
@@ -99,18 +102,24 @@ public final class Verdict {
 
 	List<Link> follow(Function<Link, String> correction) {
 		List<Link> links = this.wiring.of(this.check.id());
-		links.stream().filter((link) -> !link.isFaulty()).forEach((link) -> link.need().ifPresent(this::needs));
+		links.stream().filter((link) -> !link.isFaulty()).forEach((link) -> link.need().ifPresent(this.needs::add));
 		List<Link> faults = links.stream()
 			.filter((link) -> link.isFaulty() && !link.lines().isEmpty())
 			.sorted(Comparator.comparing(Link::state).reversed())
 			.toList();
-		for (Link link : faults) {
+		for (Link fault : faults) {
+			Link link = this.wiring.blame().cause(fault);
 			Line line = link.lines().get(0);
+			if (!given(link.check().equals(this.check.id()), Need.CAUSE)) {
+				continue;
+			}
+			// The corrections are written for the caller's file.
+			String corrected = line.file().equals(fault.lines().get(0).file()) ? correction.apply(link) : "";
 			Impact impact = (link.lane() == Lane.READ || link.lane() == Lane.BACKUP) ? Impact.INTENT
 					: (link.state() == State.BROKEN) ? Impact.NO_WRITES : Impact.DOUBT;
 			add(line,
 					new Place((this.check.severity() == Severity.HYGIENE) ? Severity.OUTAGE : this.check.severity(),
-							impact, line.file(), line.number(), line.shown(), correction.apply(link), link.reason(),
+							impact, line.file(), line.number(), line.shown(), corrected, link.reason(),
 							link.lines().stream().skip(1).map(Quote::of).toList()));
 		}
 		return faults;
@@ -128,7 +137,6 @@ public final class Verdict {
 			one.places.forEach(all.places::putIfAbsent);
 			all.needs.addAll(one.needs);
 			all.costs.addAll(one.costs);
-			all.exposed |= one.exposed;
 			all.repairs.addAll(one.repairs);
 		}
 		return all;
@@ -153,17 +161,12 @@ public final class Verdict {
 		return this.costs.stream().distinct().toList();
 	}
 
-	/** Notes whether the last finding's port is published or on a public address. */
-	void exposed(boolean open) {
-		this.exposed |= open;
-	}
-
 	public Impact impact() {
-		return Stream
-			.concat(this.places.values().stream().map(Place::impact),
-					Stream.of(this.exposed ? Impact.EXPOSED : Impact.WEAK_DEFAULT))
+		return this.places.values()
+			.stream()
+			.map(Place::impact)
 			.min(Comparator.naturalOrder())
-			.orElseThrow();
+			.orElse(Impact.WEAK_DEFAULT);
 	}
 
 	/** The first finding with this impact, apart from links, which the model judges. */
@@ -182,6 +185,12 @@ public final class Verdict {
 		this.applies = false;
 	}
 
+	/** Returns the things that the check is about, and skips it if there are none. */
+	<T> List<T> about(List<T> things) {
+		this.applies &= !things.isEmpty();
+		return things;
+	}
+
 	public boolean applies() {
 		return this.applies || isFound() || !this.needs.isEmpty();
 	}
@@ -193,14 +202,10 @@ public final class Verdict {
 		this.needs.addAll(open);
 	}
 
-	void needs(Need need) {
-		this.needs.add(need);
-	}
-
 	/** Returns the condition, and notes the missing input if it doesn't hold. */
 	boolean given(boolean condition, Need need) {
 		if (!condition) {
-			needs(need);
+			this.needs.add(need);
 		}
 		return condition;
 	}

@@ -50,6 +50,11 @@ public record Address(String host, String port) {
 		return this.host.equals("localhost") || this.host.startsWith("127.") || this.host.equals("::1");
 	}
 
+	/** Returns whether another host could use it. */
+	public boolean isRemote() {
+		return isKnown() && !isLoopback();
+	}
+
 	public boolean isWildcard() {
 		return Set.of("", "*", "0.0.0.0", "::").contains(this.host);
 	}

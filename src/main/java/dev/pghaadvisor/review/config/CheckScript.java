@@ -62,6 +62,9 @@ public record CheckScript(Tests tests, Line line, String role, List<Line> code) 
 
 		LEADER, REPLICA, ROLE_IN_JSON, ANY_MEMBER, PROXY, NOTHING, UNKNOWN,
 
+		/** Patroni runs it, and passes the role as an argument. */
+		CALLBACK,
+
 		/**
 		 * Any HTTP status passes. {@link #beside} decides whether that tests anything.
 		 */
@@ -78,6 +81,10 @@ public record CheckScript(Tests tests, Line line, String role, List<Line> code) 
 			.orElse(Line.NONE);
 		Line first = code.get(0);
 		text = Service.expand(text, constants(code));
+		List<Line> roles = code.stream().filter((line) -> ROLE.matcher(command(line)).find()).toList();
+		if (text.contains("on_role_change") && !roles.isEmpty()) {
+			return new CheckScript(Tests.CALLBACK, roles.get(0), role(text), code);
+		}
 		if (STOPS.matcher(text).find() || text.contains("pg_is_in_recovery") || text.contains("patronictl")) {
 			return new CheckScript(Tests.UNKNOWN, first, "", code);
 		}
@@ -91,11 +98,9 @@ public record CheckScript(Tests tests, Line line, String role, List<Line> code) 
 			.results()
 			.map((url) -> RestPath.of("GET", Objects.toString(url.group(1), "")))
 			.collect(Collectors.toSet());
-		Matcher role = ROLE.matcher(text);
 		if (!(status && paths.equals(Set.of(RestPath.LEADER)) && !text.matches("(?s).*[.\"]role\\b.*"))
-				&& text.toLowerCase(Locale.ROOT).contains("role") && role.find()) {
-			boolean both = ROLE.matcher(text).results().map((one) -> one.group(1)).distinct().count() > 1;
-			return new CheckScript(Tests.ROLE_IN_JSON, request, both ? "" : role.group(1), code);
+				&& text.toLowerCase(Locale.ROOT).contains("role") && !roles.isEmpty()) {
+			return new CheckScript(Tests.ROLE_IN_JSON, request, role(text), code);
 		}
 		if (PROXY.matcher(text).find() || paths.isEmpty()) {
 			return new CheckScript(PROXY.matcher(text).find() ? Tests.PROXY : Tests.UNKNOWN, request, "", code);
@@ -114,6 +119,15 @@ public record CheckScript(Tests tests, Line line, String role, List<Line> code) 
 						: (paths.contains(RestPath.EVERY_MEMBER) && text.contains(":8008")) ? Tests.ANY_MEMBER
 								: Tests.UNKNOWN;
 		return new CheckScript(tests, request, "", code);
+	}
+
+	/** The only name of the leader's role that a script accepts, or empty. */
+	private static String role(String text) {
+		Set<String> names = ROLE.matcher(text.replaceAll("(?m)^ *(echo|logger) [^|\n]*$", ""))
+			.results()
+			.map(MatchResult::group)
+			.collect(Collectors.toSet());
+		return (names.size() == 1) ? names.iterator().next() : "";
 	}
 
 	/** The variables that get one fixed value. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -26,7 +27,8 @@ import dev.pghaadvisor.review.paste.Passage;
  */
 record ClusterFiles(List<PatroniFile> patroni, List<Part> parts) {
 
-	private static final Pattern POSTGRESQL = Pattern.compile("(?i)(?:postgresql|pgsql)[/\\\\-](9|1\\d|2\\d)\\b");
+	private static final Pattern BLOCKS = Pattern
+		.compile("(pause|synchronous_mode_strict) (on|true|yes)|maximum_lag_on_failover 0");
 
 	ClusterFiles {
 		List<PatroniFile> all = patroni;
@@ -35,8 +37,7 @@ record ClusterFiles(List<PatroniFile> patroni, List<Part> parts) {
 			.toList();
 	}
 
-	Setup setup(Versions stated, Set<Topic> unread, List<Line> oddSpaces, List<Line> unfinished,
-			Collection<DcsSetting> changed) {
+	Setup setup(Versions stated, Set<Topic> unread, Map<Line, String> damaged, Collection<DcsSetting> changed) {
 		List<VrrpInstance> vrrp = new ArrayList<>();
 		List<Passage> keepalived = passages(Passage.Kind.KEEPALIVED);
 		List<Part> scripts = Part.holding(this.parts, CheckScript.class);
@@ -50,7 +51,8 @@ record ClusterFiles(List<PatroniFile> patroni, List<Part> parts) {
 			.filter((name) -> name.startsWith("PATRONI_"))
 			.collect(Collectors.toSet());
 		Companions companions = new Companions(all(Companions.HbaFile.class), all(IniFile.class), all(VipManager.class),
-				unread, oddSpaces, unfinished);
+				unread, damaged,
+				this.parts.stream().filter((part) -> !(part.value() instanceof Service)).map(Part::passage).toList());
 		return new Setup(this.patroni, shared(changed), last(all(MemberList.class)), all(EtcdFile.class), voters(),
 				all(HaproxyFile.class), vrrp, all(CheckScript.class), all(PgBouncerFile.class), variables,
 				all(Line.class), versions(stated, companions), companions, List.of());
@@ -81,6 +83,16 @@ record ClusterFiles(List<PatroniFile> patroni, List<Part> parts) {
 		Predicate<Shared> excerpt = (one) -> timed && !one.hasTimers();
 		Shared shared = last(shown.stream().filter(excerpt.negate()).toList()).or(() -> first).orElse(Shared.UNKNOWN);
 		Entry root = shown.stream().filter(excerpt).map(Shared::root).reduce(shared.root(), Entry::overlaid);
+		// Any member can have run the bootstrap, so one file is enough to block a
+		// failover.
+		for (PatroniFile file : shared.live() ? List.<PatroniFile>of() : this.patroni) {
+			for (Map.Entry<String, Entry> own : file.at("bootstrap/dcs").map().entrySet()) {
+				if (BLOCKS.matcher(own.getKey() + " " + own.getValue().word()).matches()
+						&& !own.getValue().word().equals(root.at(own.getKey()).word())) {
+					root = root.with(own.getKey(), own.getValue());
+				}
+			}
+		}
 		for (DcsSetting setting : changed) {
 			if (!setting.inFile() && setting.cluster().file().equals(root.line().file()) && (setting.scope().isEmpty()
 					|| this.patroni.stream().anyMatch((file) -> file.at("scope").text().equals(setting.scope())))) {
@@ -112,12 +124,12 @@ record ClusterFiles(List<PatroniFile> patroni, List<Part> parts) {
 				.findFirst();
 			versions = shown.isPresent() ? versions.orElse(program, shown.get().group(1)) : versions;
 		}
-		Optional<MatchResult> path = this.patroni.stream()
-			.flatMap((file) -> POSTGRESQL
-				.matcher(file.at("postgresql/bin_dir").text() + " " + file.at("postgresql/data_dir").text())
-				.results())
+		Optional<String> major = this.patroni.stream()
+			.flatMap((file) -> Versions
+				.postgresqlIn(file.at("postgresql/bin_dir").text() + " " + file.at("postgresql/data_dir").text())
+				.stream())
 			.findFirst();
-		return path.isPresent() ? versions.orElse("postgresql", path.get().group(1)) : versions;
+		return major.isPresent() ? versions.orElse("postgresql", major.get()) : versions;
 	}
 
 	/** Finds a script by its name. A single script without a name fits any command. */

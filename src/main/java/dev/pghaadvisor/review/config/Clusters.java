@@ -113,7 +113,7 @@ final class Clusters {
 
 	private static Set<String> names(Stream<Address> addresses) {
 		return addresses.limit(Upload.MAX_PARTS)
-			.filter((address) -> address.isKnown() && !address.isLoopback())
+			.filter(Address::isRemote)
 			.map(Address::host)
 			.collect(Collectors.toSet());
 	}

@@ -14,11 +14,11 @@ import dev.pghaadvisor.review.paste.Passage;
  *
  * @param hba each pg_hba.conf
  * @param unread the topics of the files that couldn't be read
- * @param oddSpaces lines with no-break spaces, which the programs take for letters
- * @param unfinished the last line of each haproxy.cfg that has no final line break
+ * @param damaged the lines that a program refuses for their white space, each with its
+ * repair
  */
 public record Companions(List<HbaFile> hba, List<IniFile> ini, List<VipManager> vipManagers, Set<Topic> unread,
-		List<Line> oddSpaces, List<Line> unfinished) {
+		Map<Line, String> damaged, List<Passage> passages) {
 
 	/** A pg_hba.conf, in the form of Patroni's list. */
 	public record HbaFile(Entry rules, boolean fragment) {

@@ -54,9 +54,9 @@ public record Directive(Line line, List<String> words) {
 		return !this.words.isEmpty();
 	}
 
-	public boolean hasOpenQuote() {
+	public boolean hasOpenQuote(String comments) {
 		return (this.line.text().contains("\"") || this.line.text().contains("'")) && this.line.text()
-			.replaceAll("\\\\.|\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*+'|(?:#|\\s!).*", "")
+			.replaceAll("\\\\.|\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*+'|(?:" + comments + ").*", "")
 			.matches(".*[\"'].*");
 	}
 

@@ -25,7 +25,7 @@ public record Entry(Line line, String text, boolean quoted, Map<String, Entry> m
 
 	private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
 
-	static Entry of(Line line, String text) {
+	public static Entry of(Line line, String text) {
 		return new Entry(line, text, false, Map.of(), List.of());
 	}
 
@@ -108,6 +108,10 @@ public record Entry(Line line, String text, boolean quoted, Map<String, Entry> m
 		Map<String, Entry> copy = new LinkedHashMap<>(this.map);
 		other.map.forEach((key, value) -> copy.merge(key, value, Entry::overlaid));
 		return of(this.line, copy);
+	}
+
+	public Stream<Address> remoteAddresses() {
+		return addresses().stream().filter(Address::isRemote);
 	}
 
 	/** Reads a list or a comma-separated string. */

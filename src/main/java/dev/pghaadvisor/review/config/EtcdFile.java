@@ -1,10 +1,7 @@
 package dev.pghaadvisor.review.config;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,40 +17,24 @@ import dev.pghaadvisor.review.paste.YamlKeys;
  */
 public record EtcdFile(Entry settings, boolean fragment, boolean yaml, Optional<Service> container) {
 
-	private static final Pattern VARIABLE = Pattern
-		.compile("\\bETCD_([A-Z0-9_]{1,60})\\s{0,9}=\\s{0,9}(?:\"([^\"]*)\"|'([^']*)'|([^\\s\"]*))");
-
 	private static final Pattern FLAG = Pattern
 		.compile("(?<!\\S)--?([a-z][a-z0-9-]{2,60})(?:[= ] {0,9}(?:\"([^\"]*)\"|'([^']*)'|([^\\s\\\\-][^\\s\\\\]*)))?");
 
-	EtcdFile(Entry settings, boolean fragment, boolean yaml) {
-		this(settings, fragment, yaml, Optional.empty());
-	}
-
 	/** Reads a container's variables and command line. */
 	static EtcdFile of(Service service) {
-		Map<String, Entry> settings = new LinkedHashMap<>();
-		service.variables().forEach((name, value) -> {
-			if (name.startsWith("ETCD_")) {
-				settings.put(flag(name.substring("ETCD_".length())), value);
-			}
-		});
-		service.command().forEach((line) -> read(line, settings));
-		return new EtcdFile(Entry.of(service.line(), settings), service.incomplete(), false, Optional.of(service));
+		return new EtcdFile(settings(service, service.command()), service.incomplete(), false, Optional.of(service));
 	}
 
-	private static String flag(String variable) {
-		return variable.toLowerCase(Locale.ROOT).replace('_', '-');
+	private static Entry settings(Service service, List<Line> command) {
+		Map<String, Entry> settings = service.options("ETCD_");
+		command.forEach((line) -> read(line, settings));
+		return Entry.of(service.line(), settings);
 	}
 
 	private static void read(Line line, Map<String, Entry> settings) {
-		Stream.concat(VARIABLE.matcher(line.text()).results(), FLAG.matcher(line.text()).results()).forEach((found) -> {
-			String value = Stream.of(found.group(2), found.group(3), found.group(4))
-				.filter(Objects::nonNull)
-				.findFirst()
-				.orElse("true");
-			settings.put(flag(found.group(1)), Entry.of(line.with(found.group()), value));
-		});
+		FLAG.matcher(line.text())
+			.results()
+			.forEach((found) -> settings.put(found.group(1), Service.value(line, found, "true")));
 		// The hidden end of a command can hold more flags.
 		if (line.isCut() && line.text().contains("--")
 				&& !line.text().strip().matches("--initial-cluster-token\\W+hidden\\W+")) {
@@ -61,17 +42,15 @@ public record EtcdFile(Entry settings, boolean fragment, boolean yaml, Optional<
 		}
 	}
 
-	static EtcdFile parse(Passage passage) {
-		Map<String, Entry> settings = new LinkedHashMap<>();
-		passage.code()
+	static EtcdFile parse(Passage passage, Service service) {
+		List<Line> command = passage.code()
 			.stream()
 			.filter((line) -> !line.text().matches("Exec(StartP|Stop|Reload).*"))
 			.map((line) -> line.with(line.text().split("\\s#", 2)[0]))
-			.forEach((line) -> read(line, settings));
+			.toList();
 		// A unit can keep further settings in another file.
 		boolean elsewhere = passage.code().stream().anyMatch((line) -> line.text().startsWith("EnvironmentFile="));
-		return new EtcdFile(new Entry(passage.first(), "", false, settings, List.of()), passage.fragment() || elsewhere,
-				false);
+		return new EtcdFile(settings(service, command), passage.fragment() || elsewhere, false, Optional.empty());
 	}
 
 	public Entry at(String flag) {
@@ -83,6 +62,18 @@ public record EtcdFile(Entry settings, boolean fragment, boolean yaml, Optional<
 		return !this.fragment && !at("hidden").isPresent() && at("listen-client-urls").isSet();
 	}
 
+	public Entry clientCertificates() {
+		return at("client-cert-auth").or(at("client-transport-security/client-cert-auth"));
+	}
+
+	public String name() {
+		return (isWhole() && !at("name").isSet()) ? "default" : at("name").text();
+	}
+
+	public String peerUrl() {
+		return at("initial-advertise-peer-urls").text().split(",", 2)[0].strip();
+	}
+
 	/** The entries of {@code initial-cluster}, each as name=URL. */
 	public List<String> peers() {
 		return Stream.of(at("initial-cluster").text().split(","))
@@ -91,8 +82,16 @@ public record EtcdFile(Entry settings, boolean fragment, boolean yaml, Optional<
 			.toList();
 	}
 
+	/** An image can have listen URLs of its own, but it can't know the other members. */
+	boolean isWholeContainer() {
+		return !this.fragment && !at("hidden").or(at("config-file")).isPresent() && this.container
+			.filter((service) -> service.definition().at("image").word().matches("(.*/)?etcd([:@].*)?")
+					&& service.command().stream().allMatch((part) -> part.text().matches("\\s*(-.*|\\S*etcd\\s*)")))
+			.isPresent();
+	}
+
 	boolean isEtcd() {
-		return this.settings.map().keySet().stream().anyMatch(YamlKeys.ETCD.keys()::contains);
+		return isWholeContainer() || this.settings.map().keySet().stream().anyMatch(YamlKeys.ETCD.keys()::contains);
 	}
 
 }

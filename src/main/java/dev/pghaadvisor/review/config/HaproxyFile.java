@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,8 +37,7 @@ public record HaproxyFile(Proxy global, List<Proxy> proxies, List<Line> dangling
 	private static final Pattern WRITES = Pattern.compile("(?i)write|primary|master|leader|(?<![a-z])rw(?![a-z])");
 
 	private static final Pattern READS = Pattern
-		.compile("(?i)read(?![_-]?write)|replica|standby|slave|(?<![a-z])ro(?![a-z])");
-
+		.compile("(?i)read(?![_-]?write)|replica|standby|slave|secondary|sync|report|(?<![a-z])ro(?![a-z])");
 	static HaproxyFile of(Proxy global, List<Proxy> proxies, List<Line> dangling, boolean fragment) {
 		List<Proxy> databases = proxies.stream().filter(HaproxyFile::isDatabase).toList();
 		return new HaproxyFile(global, proxies, dangling, fragment, databases, writes(databases));
@@ -86,7 +86,7 @@ public record HaproxyFile(Proxy global, List<Proxy> proxies, List<Line> dangling
 		routes.forEach((frontend, names) -> names.stream()
 			.map(backends::get)
 			.filter(Objects::nonNull)
-			.forEach((backend) -> backend.acceptFrom(frontend)));
+			.forEach((backend) -> backend.frontends().add(frontend)));
 		List<Line> dangling = Stream.concat(
 				targets.stream()
 					.filter((target) -> !backends.containsKey(target.word(1))
@@ -124,14 +124,20 @@ public record HaproxyFile(Proxy global, List<Proxy> proxies, List<Line> dangling
 				&& !server.address().port().matches("|3306|6379|2379|6?443|80");
 	}
 
-	/** The proxies that check for a leader, are named for writes, or are the only one. */
+	/**
+	 * The proxies that look for the leader or are named for writes. Without any, the
+	 * first that isn't named for reads, whatever it checks.
+	 */
 	private static List<Proxy> writes(List<Proxy> all) {
-		return all.stream().filter((proxy) -> {
-			if (proxy.checksHttp() && (proxy.path() == RestPath.LEADER || proxy.path() == RestPath.REPLICA)) {
-				return proxy.path() == RestPath.LEADER;
-			}
-			return !READS.matcher(proxy.name()).find() && (all.size() == 1 || WRITES.matcher(proxy.name()).find());
-		}).toList();
+		List<Proxy> writes = all.stream()
+			.filter((proxy) -> proxy.seeksLeader() || (isNamed(proxy, WRITES) && !isNamed(proxy, READS)))
+			.toList();
+		return writes.isEmpty() ? all.stream().filter((proxy) -> !isNamed(proxy, READS)).limit(1).toList() : writes;
+	}
+
+	private static boolean isNamed(Proxy proxy, Pattern purpose) {
+		return purpose.matcher(proxy.name()).find()
+				|| (proxy.frontends().size() == 1 && purpose.matcher(proxy.frontends().get(0).name()).find());
 	}
 
 	/** The proxies for writes, and those whose servers track theirs. */
@@ -142,6 +148,17 @@ public record HaproxyFile(Proxy global, List<Proxy> proxies, List<Line> dangling
 					this.proxies.stream().limit(most).filter((proxy) -> tracked.contains(proxy.tracked())))
 			.distinct()
 			.toList();
+	}
+
+	/** The server of a proxy for writes whose checks this one uses. */
+	public Optional<Proxy.Server> tracked(Proxy.Server server) {
+		String[] path = server.option("track").last().split("/", 2);
+		return this.writes.stream()
+			.limit(Upload.MAX_FILES)
+			.filter((proxy) -> path.length == 1 || proxy.name().equals(path[0]))
+			.flatMap((proxy) -> proxy.servers().stream().limit(Upload.MAX_FILES))
+			.filter((other) -> other.name().equals(path[path.length - 1]))
+			.findFirst();
 	}
 
 	/** The first section's line, which stands for the file. */

@@ -16,7 +16,7 @@ import dev.pghaadvisor.review.paste.Passage;
 public record IniFile(Passage.Kind kind, String hint, Entry root, boolean fragment) {
 
 	private static final Pattern SETTING = Pattern
-		.compile("\\s*+([\\w.-]{1,100}+)\\s*+=?\\s*+(?:'(.*?)'\\s*+(?:#|$)|([^#]*+))");
+		.compile("\\s*+([\\w.*-]{1,100}+)\\s*+=?\\s*+(?:'(.*?)'\\s*+(?:#|$)|([^#]*+))");
 
 	/** Settings before the first section are at the top. The last value wins. */
 	static IniFile parse(Passage passage) {
@@ -30,7 +30,10 @@ public record IniFile(Passage.Kind kind, String hint, Entry root, boolean fragme
 				top.put(text.substring(1, text.indexOf(']')), Entry.of(line, section));
 			}
 			else if (setting.lookingAt()) {
-				section.put(setting.group(1).toLowerCase(Locale.ROOT),
+				// systemd adds up the lines of these settings.
+				String repeat = setting.group(1).matches("Requires|Requisite|BindsTo|PartOf") ? " " + line.number()
+						: "";
+				section.put(setting.group(1).toLowerCase(Locale.ROOT) + repeat,
 						Entry.of(line, Objects.toString(setting.group(2), setting.group(3)).strip()));
 			}
 			else if (passage.kind() == Passage.Kind.POSTGRESQL) {

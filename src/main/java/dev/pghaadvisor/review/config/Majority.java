@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -11,6 +12,19 @@ import java.util.stream.Collectors;
 public final class Majority {
 
 	private Majority() {
+	}
+
+	/**
+	 * Passes on each file whose known value differs from most, with one that has the
+	 * usual value.
+	 */
+	public static <T> void outliers(List<T> all, Function<T, String> value, BiConsumer<T, T> action) {
+		List<T> known = all.stream()
+			.filter((one) -> !value.apply(one).isEmpty() && !Entry.isPlaceholder(value.apply(one)))
+			.toList();
+		of(known, value::apply).ifPresent((usual) -> known.stream()
+			.filter((one) -> !value.apply(one).equals(value.apply(usual)))
+			.forEach((one) -> action.accept(one, usual)));
 	}
 
 	/** In a tie, the first one wins. */

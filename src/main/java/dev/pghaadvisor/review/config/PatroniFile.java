@@ -39,7 +39,7 @@ public record PatroniFile(Entry root, boolean fragment, Optional<Service> contai
 	}
 
 	/** The scope, or empty if it is unknown. */
-	String scope() {
+	public String scope() {
 		return Address.isPlaceholder(at("scope").text()) ? "" : at("scope").text();
 	}
 
@@ -70,6 +70,10 @@ public record PatroniFile(Entry root, boolean fragment, Optional<Service> contai
 
 	public Entry etcd() {
 		return at("etcd3").or(at("etcd"));
+	}
+
+	public String etcdApi() {
+		return Stream.of("etcd3", "etcd").filter((key) -> at(key).isSet()).findFirst().orElse("");
 	}
 
 	/** The setting that Patroni takes etcd's addresses from (dcs/etcd.py). */

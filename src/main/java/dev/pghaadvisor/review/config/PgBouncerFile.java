@@ -2,7 +2,6 @@ package dev.pghaadvisor.review.config;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,31 +20,18 @@ public record PgBouncerFile(Entry settings, Map<String, Entry> databases, boolea
 	private static final Pattern PARAMETER = Pattern.compile("\\b(\\w++)\\s{0,3}=\\s{0,3}'?((?<=')[^']*+|[^\\s']*+)");
 
 	static PgBouncerFile parse(Passage passage) {
-		Map<String, Entry> settings = new HashMap<>();
+		Entry root = IniFile.parse(passage).root();
 		Map<String, Entry> databases = new LinkedHashMap<>();
-		Line header = Line.NONE;
-		String section = "";
-		boolean includes = false;
-		for (Line line : passage.code()) {
-			String[] pair = line.text().strip().split("=", 2);
-			includes |= pair[0].startsWith("%include");
-			if (pair[0].startsWith("[")) {
-				section = pair[0];
-				header = section.startsWith("[pgbouncer]") ? line : header;
-			}
-			else if (pair.length == 2 && section.startsWith("[pgbouncer]")) {
-				settings.put(pair[0].strip(), Entry.of(line, pair[1].strip()));
-			}
-			else if (pair.length == 2 && section.startsWith("[databases]")) {
-				Map<String, Entry> parameters = new HashMap<>();
-				PARAMETER.matcher(pair[1])
-					.results()
-					.forEach((one) -> parameters.put(one.group(1), Entry.of(line, one.group(2))));
-				databases.put(pair[0].strip(), new Entry(line, "", false, parameters, List.of()));
-			}
-		}
-		return new PgBouncerFile(new Entry(header, "", false, settings, List.of()), databases,
-				passage.fragment() || includes);
+		root.at("databases").map().forEach((name, database) -> {
+			Line line = database.line();
+			Map<String, Entry> parameters = new HashMap<>();
+			PARAMETER.matcher(line.text().replaceFirst("[^=]*=", ""))
+				.results()
+				.forEach((one) -> parameters.put(one.group(1), Entry.of(line, one.group(2))));
+			databases.put(name, Entry.of(line, parameters));
+		});
+		return new PgBouncerFile(root.at("pgbouncer"), databases,
+				passage.fragment() || passage.code().stream().anyMatch((line) -> line.text().contains("%include")));
 	}
 
 	/** The common images take auth_type from a variable, and listen on every address. */

@@ -34,6 +34,8 @@ public final class Proxy {
 
 	private static final int MOST_FROM_TEMPLATE = 5;
 
+	private static final int MOST_STEPS = 16;
+
 	private final Directive header;
 
 	private final @Nullable Proxy defaults;
@@ -45,6 +47,8 @@ public final class Proxy {
 	private final List<Directive> binds = new ArrayList<>();
 
 	private final List<Directive> statements = new ArrayList<>();
+
+	private final List<Directive> expectations = new ArrayList<>();
 
 	private final List<Server> servers = new ArrayList<>();
 
@@ -98,6 +102,9 @@ public final class Proxy {
 
 	void add(Directive directive) {
 		String keyword = directive.word(0);
+		if (keyword.equals("http-check") && directive.word(1).equals("expect")) {
+			this.expectations.add(directive);
+		}
 		switch (keyword) {
 			case "bind" -> this.binds.add(directive);
 			case "default-server" -> {
@@ -152,10 +159,6 @@ public final class Proxy {
 		}
 	}
 
-	void acceptFrom(Proxy frontend) {
-		this.frontends.add(frontend);
-	}
-
 	/** Finds a directive such as "timeout client". "check" is the type of check. */
 	public Directive get(String keywords) {
 		Directive own = this.directives.getOrDefault(keywords, Directive.ABSENT);
@@ -169,10 +172,6 @@ public final class Proxy {
 
 	public @Nullable Proxy defaults() {
 		return this.defaults;
-	}
-
-	public boolean hasDefaults() {
-		return this.defaults != null;
 	}
 
 	public Directive header() {
@@ -231,14 +230,23 @@ public final class Proxy {
 
 	/** Returns whether a replica can pass the check. */
 	public boolean isRoleBlind() {
-		return !checksHttp()
-				|| this.servers.stream().anyMatch((server) -> !server.has("check") && !server.has("disabled"))
-				|| (path() == RestPath.EVERY_MEMBER && !(expectsBody() && expectsARole()));
+		return !checksHttp() || path() == RestPath.REPLICA || (path() == RestPath.EVERY_MEMBER
+				&& !expects(".*string .*(role|primary|master|leader|replica|location).*").isPresent());
 	}
 
-	private boolean expectsARole() {
-		return String.join(" ", get("http-check expect").words())
-			.matches("(?i).*(role|primary|master|leader|replica|location).*");
+	boolean seeksLeader() {
+		return checksHttp() && (path() == RestPath.LEADER || expects(".* ! r?string .*replica.*").isPresent());
+	}
+
+	/**
+	 * The first {@code http-check expect} that matches. The response must pass them all.
+	 */
+	public Directive expects(String pattern) {
+		return ((this.expectations.isEmpty() && this.defaults != null) ? this.defaults : this).expectations.stream()
+			.limit(MOST_STEPS)
+			.filter((one) -> String.join(" ", one.words()).matches(pattern))
+			.findFirst()
+			.orElse(Directive.ABSENT);
 	}
 
 	public boolean checksDatabasePort(Server server) {
@@ -246,8 +254,7 @@ public final class Proxy {
 	}
 
 	public boolean expectsBody() {
-		Directive expect = get("http-check expect");
-		return expect.word(2).equals("string") || expect.word(2).equals("rstring");
+		return expects("http-check expect r?string .*").isPresent();
 	}
 
 	public String checkPort(Server server) {

@@ -2,9 +2,11 @@ package dev.pghaadvisor.review.config;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,7 +34,6 @@ public record Service(Line line, String name, Map<String, Entry> variables, List
 
 	private static final Pattern REFERENCE = Pattern
 		.compile("[$][{](\\w{1,80})(?::?-([^${}]{0,200}))?[}]|[$](\\w{1,80})");
-
 	static Service parse(Passage passage) {
 		Map<String, Entry> variables = new LinkedHashMap<>();
 		passage.code()
@@ -41,12 +42,7 @@ public record Service(Line line, String name, Map<String, Entry> variables, List
 			.forEach((line) -> VARIABLE.matcher(line.text().split("\\s#", 2)[0])
 				.results()
 				.limit(20)
-				.forEach((found) -> variables.put(found.group(1),
-						Entry.of(line.with(found.group()),
-								Stream.of(found.group(2), found.group(3), found.group(4))
-									.filter(Objects::nonNull)
-									.findFirst()
-									.orElse("")))));
+				.forEach((found) -> variables.put(found.group(1), value(line, found, ""))));
 		return new Service(passage.first(), "", variables, List.of(), Entry.ABSENT, false);
 	}
 
@@ -61,6 +57,26 @@ public record Service(Line line, String name, Map<String, Entry> variables, List
 			return Matcher.quoteReplacement((value.isSet() && !secret && value.text().length() < 400) ? value.text()
 					: Objects.toString(found.group(2), found.group()));
 		});
+	}
+
+	/** The value of a match that has one group for each way of quoting it. */
+	static Entry value(Line line, MatchResult found, String absent) {
+		return Entry.of(line.with(found.group()),
+				Stream.of(found.group(2), found.group(3), found.group(4))
+					.filter(Objects::nonNull)
+					.findFirst()
+					.orElse(absent));
+	}
+
+	/** A program's variables, by the name of their flag. */
+	Map<String, Entry> options(String prefix) {
+		Map<String, Entry> options = new LinkedHashMap<>();
+		this.variables.forEach((name, value) -> {
+			if (name.startsWith(prefix)) {
+				options.put(name.substring(prefix.length()).toLowerCase(Locale.ROOT).replace('_', '-'), value);
+			}
+		});
+		return options;
 	}
 
 	Entry variable(String key) {
@@ -87,26 +103,26 @@ public record Service(Line line, String name, Map<String, Entry> variables, List
 
 	/** The host's ports that lead to one of the container's. */
 	public Set<String> publishedAs(String port) {
-		return this.definition.at("ports")
-			.list()
-			.stream()
-			.limit(MOST_SETTINGS)
-			.map((one) -> (one.at("target").isSet() ? one.at("published").text() + ":" + one.at("target").text()
-					: one.text().replace("/tcp", ""))
-				.split(":"))
+		return ports().map((one) -> one.split(":"))
 			.filter((parts) -> parts.length > 1 && parts[parts.length - 1].equals(port))
 			.map((parts) -> parts[parts.length - 2])
 			.collect(Collectors.toSet());
 	}
 
-	/** Returns whether other hosts can reach one of the container's ports. */
-	public boolean publishes(String port) {
-		return this.definition.at("network_mode").word().equals("host") || this.definition.at("ports")
+	/** Each mapping in the short form, as address:published:target. */
+	private Stream<String> ports() {
+		return this.definition.at("ports")
 			.list()
 			.stream()
 			.limit(MOST_SETTINGS)
-			.map((one) -> one.at("target").isSet() ? one.at("host_ip").text() + ":" + one.at("target").text()
-					: one.text().replace("/tcp", ""))
+			.map((one) -> one.at("target").isSet()
+					? one.at("host_ip").text() + ":" + one.at("published").text() + ":" + one.at("target").text()
+					: one.text().replace("/tcp", ""));
+	}
+
+	/** Returns whether other hosts can reach one of the container's ports. */
+	public boolean publishes(String port) {
+		return this.definition.at("network_mode").word().equals("host") || ports()
 			.anyMatch((one) -> (":" + one).endsWith(":" + port) && !one.matches("(127[.]|\\[?::1\\]?:).*"));
 	}
 
@@ -124,11 +140,6 @@ public record Service(Line line, String name, Map<String, Entry> variables, List
 			}
 		}
 		return mounts;
-	}
-
-	@Override
-	public String toString() {
-		return this.line.toString();
 	}
 
 }

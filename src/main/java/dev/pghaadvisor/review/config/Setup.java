@@ -84,8 +84,7 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 		if (this.list.filter((table) -> !table.fragment() && !table.rows().isEmpty()).isPresent()) {
 			return this.list.orElseThrow().rows().size();
 		}
-		int listed = (int) Math.max(servers().size(),
-				this.patroni.stream().filter((file) -> file.container().isPresent()).count());
+		int listed = Math.max(servers().size(), containers().size());
 		// One server can be a virtual IP, and each host can have its own Compose file.
 		return (listed > 1) ? Math.max(listed, members().size()) : 0;
 	}
@@ -136,8 +135,13 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 							|| members.contains(target.host()));
 	}
 
-	public boolean inContainers() {
-		return this.patroni.stream().anyMatch((file) -> file.container().isPresent());
+	/** The Compose services that run the members. */
+	public List<Service> containers() {
+		return this.patroni.stream().flatMap((file) -> file.container().stream()).toList();
+	}
+
+	public List<HaproxyFile> wholeHaproxy() {
+		return this.haproxy.stream().filter((file) -> !file.fragment()).toList();
 	}
 
 	Setup among(List<Setup> others) {
@@ -161,7 +165,7 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 	 * port.
 	 */
 	public boolean isDemo() {
-		return !this.patroni.isEmpty() && !inContainers()
+		return !this.patroni.isEmpty() && containers().isEmpty()
 				&& this.patroni.stream()
 					.allMatch((file) -> file.listensOnLoopback("restapi") && file.listensOnLoopback("postgresql")
 							&& file.etcdEndpoints().addresses().stream().allMatch(Address::isLoopback))
@@ -205,8 +209,8 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 			return this.etcdVoters.size();
 		}
 		if (this.etcd.stream()
-			.allMatch((file) -> file.peers().isEmpty()
-					&& (!file.isWhole() || file.at("discovery").isSet() || file.at("discovery-srv").isSet()))) {
+			.allMatch((file) -> file.peers().isEmpty() && (!(file.isWhole() || file.isWholeContainer())
+					|| file.at("discovery").isSet() || file.at("discovery-srv").isSet()))) {
 			return 0;
 		}
 		// A member that joined only lists the members of that time.
@@ -229,7 +233,7 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 		long files = this.etcd.stream()
 			.filter((file) -> file.isWhole() || file.container().isPresent())
 			.map((file) -> file.at("initial-advertise-peer-urls").or(file.at("advertise-client-urls")).text() + " "
-					+ file.at("name").text())
+					+ file.at("name").text() + file.container().map(Service::name).orElse(""))
 			.distinct()
 			.count();
 		int listed = peers.max().orElse(0);
@@ -237,6 +241,15 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 		// A file that couldn't be read might list more.
 		return (listed > 2 && files <= listed) ? listed
 				: this.companions.unread().contains(Topic.ETCD) ? 0 : Math.max(listed, most);
+	}
+
+	/**
+	 * Of the files that list the most etcd members, the one that most others agree with.
+	 */
+	public Optional<EtcdFile> usualEtcd() {
+		int most = this.etcd.stream().mapToInt((file) -> file.peers().size()).max().orElse(0);
+		return Majority.of(this.etcd.stream().filter((file) -> file.peers().size() == most).toList(),
+				(file) -> Set.copyOf(file.peers()));
 	}
 
 	/** The virtual IPs of Keepalived and vip-manager. */
@@ -252,10 +265,9 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 		return Stream
 			.concat(this.vrrp.stream()
 				.limit(MOST_MEMBERS)
-				.flatMap((one) -> one.block().block("virtual_ipaddress").children().stream())
-				.filter((item) -> Address.of(item.directive().word(0)).host().equals(vip))
-				.map((item) -> item.directive().line()),
-					this.companions.vipManagers().stream().map((manager) -> manager.ip().line()))
+				.flatMap((one) -> one.block().list("virtual_ipaddress"))
+				.filter((item) -> Address.of(item.word(0)).host().equals(vip))
+				.map(Directive::line), this.companions.vipManagers().stream().map((manager) -> manager.ip().line()))
 			.findFirst()
 			.orElse(Line.NONE);
 	}

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.paste.Collected;
 import dev.pghaadvisor.review.paste.Line;
+import dev.pghaadvisor.review.paste.Markup;
 import dev.pghaadvisor.review.paste.Passage;
 import dev.pghaadvisor.review.paste.Paste;
-import dev.pghaadvisor.review.paste.Template;
 import dev.pghaadvisor.review.paste.UnreadableInputException;
 import dev.pghaadvisor.review.paste.Upload;
 import dev.pghaadvisor.review.paste.YamlKeys;
@@ -50,9 +50,7 @@ public final class SetupReader {
 	/** Where the first unread file of each topic starts. */
 	private final Map<Topic, Line> unread = new EnumMap<>(Topic.class);
 
-	private final List<Line> unfinished = new ArrayList<>();
-
-	private final List<Line> oddSpaces = new ArrayList<>();
+	private final Map<Line, String> damaged = new LinkedHashMap<>();
 
 	private final Map<String, Integer> skips = new LinkedHashMap<>();
 
@@ -76,7 +74,10 @@ public final class SetupReader {
 		List<Passage> between = new ArrayList<>();
 		for (Upload upload : uploads) {
 			List<Passage> all = Paste.split(upload);
-			if (upload.name().endsWith(".env")
+			if (upload.text().equals(Upload.ARCHIVE)) {
+				this.notes.add(Message.of("note.archive", upload.name()));
+			}
+			else if (upload.name().endsWith(".env")
 					&& all.stream().filter((one) -> one.kind() == Passage.Kind.VARIABLES).count() < 2 && !all.isEmpty()
 					&& all.stream()
 						.flatMap((one) -> one.code().stream())
@@ -112,7 +113,8 @@ public final class SetupReader {
 				// A paste can lose its last line break on the way here.
 				if (upload.name().endsWith(".cfg") && all.size() == 1 && all.get(0).kind() == Passage.Kind.HAPROXY
 						&& !all.get(0).fragment() && !upload.text().matches("(?s).*[\r\n]")) {
-					this.unfinished.add(new Line(upload.name(), (int) upload.text().lines().count(), "…"));
+					this.damaged.put(new Line(upload.name(), (int) upload.text().lines().count(), "…"),
+							"# Since 2.3, HAProxy refuses a file without a final line break:\necho >><file>");
 				}
 			}
 		}
@@ -153,13 +155,9 @@ public final class SetupReader {
 				.flatMap((one) -> one.code().stream())
 				.filter((line) -> typed.get(line.number() - 1).split("[#;!\"']", 2)[0].contains("\u00a0"))
 				.findFirst()
-				.ifPresent((line) -> this.oddSpaces.add(line.keyOnly()));
+				.ifPresent((line) -> this.damaged.put(line.keyOnly(),
+						"# Replace the no-break spaces:\nsed -i 's/\\xc2\\xa0/ /g' <file>"));
 		}
-	}
-
-	/** Returns whether a skipped file seems to configure the cluster. */
-	public boolean hasUnread() {
-		return !this.unread.isEmpty();
 	}
 
 	/** The skipped files that seem to configure the cluster. */
@@ -188,7 +186,7 @@ public final class SetupReader {
 		if (passage.kind() != Passage.Kind.UNKNOWN && ++this.passages > Upload.MAX_PARTS) {
 			throw UnreadableInputException.tooManyFiles();
 		}
-		Optional<Line> template = passage.lines().stream().filter(Template::isIn).findFirst();
+		Optional<Line> template = passage.lines().stream().filter(Markup::isTemplate).findFirst();
 		// Scripts and JSON have double braces of their own.
 		if (template.isPresent() && passage.kind() != Passage.Kind.UNKNOWN && passage.kind() != Passage.Kind.SCRIPT
 				&& !passage.first().text().matches("[{]($|[\"\\s].*)")) {
@@ -261,7 +259,7 @@ public final class SetupReader {
 			return invalid(passage, reader.lineOf(ex));
 		}
 		if (hasAny(root, YamlKeys.ETCD)) {
-			return added(passage, new EtcdFile(root, passage.fragment(), true), "etcd");
+			return added(passage, new EtcdFile(root, passage.fragment(), true, Optional.empty()), "etcd");
 		}
 		Optional<VipManager> manager = VipManager.of(root);
 		if (manager.isPresent()) {
@@ -302,7 +300,8 @@ public final class SetupReader {
 		// The parser only stops at the key after a stray line.
 		Optional<Line> stray = passage.code()
 			.stream()
-			.filter((line) -> line.number() <= problem.number() && line.text().matches("[^\\s:\\]}{-][^:]*|\\s+[.]"))
+			.filter((line) -> line.number() <= problem.number()
+					&& line.text().matches("[^\\s:\\]}{-][^:]*|\\s+[.]|[^:#]*+: ++(\"[^\"]*+|'[^']*+)"))
 			.findFirst();
 		this.unread.putIfAbsent(Topic.PATRONI, stray.orElse(problem));
 		return added(passage, stray.or(() -> assignment).orElse(problem).keyOnly(), "patroni");
@@ -315,11 +314,11 @@ public final class SetupReader {
 	private String environment(Passage passage) {
 		Service service = Service.parse(passage);
 		added(passage, service, "");
-		if (passage.kind() == Passage.Kind.UNIT
-				&& passage.code().stream().anyMatch((line) -> STARTS_PATRONI.matcher(line.text()).lookingAt())) {
+		if (passage.kind() == Passage.Kind.UNIT && (passage.hint().matches(".*patroni[\\w@-]*[.]service[.]d/.*")
+				|| passage.code().stream().anyMatch((line) -> STARTS_PATRONI.matcher(line.text()).lookingAt()))) {
 			return added(passage, IniFile.parse(passage), "unit");
 		}
-		String kind = program(passage, service, EtcdFile.parse(passage));
+		String kind = program(passage, service, EtcdFile.parse(passage, service));
 		boolean useful = passage.hint().endsWith(".env")
 				|| service.variables().keySet().stream().anyMatch((name) -> name.startsWith("PATRONI_"));
 		return !kind.isEmpty() ? kind : useful ? "variables"
@@ -328,7 +327,9 @@ public final class SetupReader {
 
 	private String program(Passage passage, Service service, EtcdFile etcd) {
 		return etcd.isEtcd() ? added(passage, etcd, "etcd")
-				: VipManager.of(service).map((manager) -> added(passage, manager, "vip-manager")).orElse("");
+				: VipManager.of(Entry.of(service.line(), service.options("VIP_")))
+					.map((manager) -> added(passage, manager, "vip-manager"))
+					.orElse("");
 	}
 
 	private String compose(Passage passage) {
@@ -385,7 +386,8 @@ public final class SetupReader {
 		// Consul has a data-dir too, and other services can share etcd's variables.
 		EtcdFile etcd = EtcdFile.of(service);
 		boolean runsEtcd = service.runs("etcd") || etcd.at("initial-advertise-peer-urls").isSet();
-		if (program(passage, service, runsEtcd ? etcd : new EtcdFile(Entry.ABSENT, true, false)).isEmpty()) {
+		if (program(passage, service, runsEtcd ? etcd : new EtcdFile(Entry.ABSENT, true, false, Optional.empty()))
+			.isEmpty()) {
 			note("note.service", service.line());
 		}
 	}
@@ -413,7 +415,7 @@ public final class SetupReader {
 	public List<Setup> setups(Versions stated, Collection<DcsSetting> changed) {
 		List<Setup> all = this.clusters.all()
 			.stream()
-			.map((files) -> files.setup(stated, this.unread.keySet(), this.oddSpaces, this.unfinished, changed))
+			.map((files) -> files.setup(stated, this.unread.keySet(), this.damaged, changed))
 			.toList();
 		return all.stream().map((one) -> one.among(all.stream().filter((other) -> other != one).toList())).toList();
 	}

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +19,9 @@ public record Versions(Map<String, String> stated) {
 
 	public static final List<String> PROGRAMS = List.of("patroni", "postgresql", "etcd", "haproxy", "keepalived",
 			"pgbouncer");
+
+	private static final Pattern POSTGRESQL = Pattern
+		.compile("(?i)(?:^|(?:postgres(?:ql)?|pgsql|spilo|pg)[/\\\\:-]|pgsql|postgresql)(9|1\\d|2\\d)\\b");
 
 	private static final Pattern VERSION = Pattern
 		.compile("(?i)(?:[a-z]{1,12} )?(?:\\d:)?v?(\\d{1,3}(?:[.,]\\d{1,3}){0,2})(?![\\d,]).{0,60}");
@@ -55,6 +59,16 @@ public record Versions(Map<String, String> stated) {
 			.toArray();
 		int length = Math.min(own.length, version.length);
 		return Arrays.compare(own, 0, length, version, 0, length) < 0;
+	}
+
+	/** The major version in a path, an image's name or PostgreSQL's server_version. */
+	public static Optional<String> postgresqlIn(String text) {
+		return POSTGRESQL.matcher(text).results().map((found) -> found.group(1)).findFirst();
+	}
+
+	/** Patroni 4 renamed the leader's role from master to primary. */
+	public String absentRole() {
+		return isBefore("patroni", 4) ? "primary" : "master";
 	}
 
 	Versions orElse(String program, String version) {

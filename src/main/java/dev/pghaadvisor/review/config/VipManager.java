@@ -1,8 +1,5 @@
 package dev.pghaadvisor.review.config;
 
-import java.util.HashMap;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,16 +18,6 @@ public record VipManager(Entry key, Entry value, Entry ip, Entry type) {
 				? Optional.of(new VipManager(key, root.at("trigger-value").or(root.at("nodename")).or(root.at("host")),
 						root.at("ip"), type))
 				: Optional.empty();
-	}
-
-	static Optional<VipManager> of(Service service) {
-		Map<String, Entry> settings = new HashMap<>();
-		service.variables().forEach((name, value) -> {
-			if (name.startsWith("VIP_")) {
-				settings.put(name.substring("VIP_".length()).toLowerCase(Locale.ROOT).replace('_', '-'), value);
-			}
-		});
-		return of(Entry.of(service.line(), settings));
 	}
 
 }

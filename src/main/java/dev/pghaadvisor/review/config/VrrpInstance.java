@@ -97,9 +97,11 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 			List<HaproxyFile> proxies) {
 		Directive command = script.get("script");
 		String text = command.words().stream().skip(1).collect(Collectors.joining(" "));
-		CheckScript inline = CheckScript.of(List.of(command.line()));
-		boolean isFile = text.matches("(\\S*sh )?\\S*[.](sh|py|bash)( .*)?|\\S+(?<!pg_isready)")
-				|| inline.tests() == CheckScript.Tests.UNKNOWN;
+		boolean trivial = text.matches("(\\S*/)?true|exit 0");
+		CheckScript inline = trivial ? new CheckScript(CheckScript.Tests.NOTHING, command.line(), "", List.of())
+				: CheckScript.of(List.of(command.line()));
+		boolean isFile = !trivial && (text.matches("(\\S*sh )?\\S*[.](sh|py|bash)( .*)?|\\S+(?<!pg_isready)")
+				|| inline.tests() == CheckScript.Tests.UNKNOWN);
 		CheckScript tests = isFile ? scripts.apply(text)
 			.orElse(new CheckScript(CheckScript.Tests.UNKNOWN, command.line(), "",
 					text.matches("(\\S*/)?(psql|curl|wget|nc|pgrep|pidof|killall|systemctl|(ba)?sh -c) .*")
@@ -124,6 +126,15 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 
 	private static int count(Directive directive, int usual) {
 		return (int) Math.max(1, Math.min(3600, directive.number(usual)));
+	}
+
+	public Directive source() {
+		return this.block.get("unicast_src_ip");
+	}
+
+	/** The line that shows what the first check tests. */
+	public Line checkLine() {
+		return this.tracked.isEmpty() ? this.block.directive().line() : this.tracked.get(0).script().line();
 	}
 
 	public int priority() {
@@ -156,6 +167,10 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 			.filter(Address::isKnown)
 			.map(Address::host)
 			.collect(Collectors.toCollection(LinkedHashSet::new));
+	}
+
+	public boolean followsLeader() {
+		return tests(CheckScript.Tests.LEADER) || tests(CheckScript.Tests.ROLE_IN_JSON);
 	}
 
 	public boolean lacksScript() {
@@ -199,8 +214,7 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 
 	/** The addresses of its own host and its peers, if it uses unicast. */
 	public List<Address> hosts() {
-		return Stream
-			.concat(Stream.of(this.block.get("unicast_src_ip").last()), this.block.items("unicast_peer").stream())
+		return Stream.concat(Stream.of(source().last()), this.block.items("unicast_peer").stream())
 			.map(Address::of)
 			.filter(Address::isKnown)
 			.distinct()

@@ -1,16 +1,11 @@
 package dev.pghaadvisor.review.paste;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-
-import org.springframework.core.io.ClassPathResource;
 
 /**
  * Turns the output of {@code collect.sh} back into each host's files, with their own line
@@ -47,12 +42,7 @@ public final class Collected {
 
 	/** The text of {@code collect.sh}. */
 	public static String script() {
-		try {
-			return new ClassPathResource("review/collect.sh").getContentAsString(StandardCharsets.UTF_8);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read collect.sh", ex);
-		}
+		return Resources.text("collect.sh");
 	}
 
 	/** The host that a file was collected on, or empty. */
@@ -95,7 +85,8 @@ public final class Collected {
 			throw UnreadableInputException.tooManyFiles();
 		}
 		Upload file = new Upload(name, text);
-		for (int copy = 2; this.files.containsKey(file.name()); copy++) {
+		// A later copy from the same host replaces the earlier one.
+		for (int copy = 2; host(name).isEmpty() && this.files.containsKey(file.name()); copy++) {
 			file = new Upload(name + " (" + copy + ")", text);
 		}
 		if (!text.isBlank()) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Removes what terminals, chats and web pages add to a paste. Line numbers stay. */
-final class Markup {
+public final class Markup {
 
 	/** No setting is longer, and the YAML parser slows down on very long lines. */
 	private static final int LONGEST_LINE = 20_000;
@@ -26,6 +26,9 @@ final class Markup {
 
 	private static final Pattern OMISSION = Pattern
 		.compile("(?i)(?:[#;] ?|- )?[(\\[<]? ?(?:[.]{2,40}|…|snip|snipped|omitted|truncated) ?[)\\]>]?");
+
+	/** Jinja, ERB and Go. Docker's {@code --format '{{.State}}'} is in rendered files. */
+	private static final Pattern TEMPLATE = Pattern.compile("[{]%|<%[=\\- ]|[{][{](?!\\s{0,3}(?:json )?[.]State)");
 
 	private static final Map<String, String> REPLACED = Map.of("&nbsp;", " ", "\u00a0", " ", "&lt;", "<", "&gt;", ">",
 			"&quot;", "\"", "“", "\"", "”", "\"", "‘", "'", "’", "'", "│", "|");
@@ -69,6 +72,10 @@ final class Markup {
 		int indentation = text.length() - text.stripLeading().length();
 		return (text.substring(0, indentation).replace("\t", " ".repeat(8)) + text.substring(indentation))
 			.stripTrailing();
+	}
+
+	public static boolean isTemplate(Line line) {
+		return isCode(line.text()) && TEMPLATE.matcher(line.text()).find() && !line.text().contains("--format");
 	}
 
 	static boolean isOmission(String text) {

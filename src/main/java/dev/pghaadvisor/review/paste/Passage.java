@@ -25,6 +25,12 @@ public record Passage(Kind kind, String hint, List<Line> lines, boolean fragment
 		return this.lines.stream().filter((line) -> Markup.isCode(line.text())).findFirst().orElse(this.lines.get(0));
 	}
 
+	public boolean has(Line line) {
+		Line start = this.lines.get(0);
+		return start.file().equals(line.file()) && start.number() <= line.number()
+				&& line.number() <= this.lines.get(this.lines.size() - 1).number();
+	}
+
 	/** The lines that are neither blank nor comments. */
 	public List<Line> code() {
 		return this.lines.stream().filter((line) -> Markup.isCode(line.text())).toList();

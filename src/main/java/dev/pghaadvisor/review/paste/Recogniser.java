@@ -176,7 +176,6 @@ final class Recogniser {
 		if (nested || this.kind == Passage.Kind.SCRIPT) {
 			return null;
 		}
-
 		for (Map.Entry<Passage.Kind, Pattern> one : LINES.entrySet()) {
 			if (one.getValue().matcher(start).lookingAt()) {
 				return (this.kind == Passage.Kind.UNSUPPORTED) ? this.kind : one.getKey();
@@ -261,11 +260,12 @@ final class Recogniser {
 	}
 
 	private void switchTo(Passage.Kind next) {
-		// An omission mark before the first key belongs to the file.
-		List<Line> marks = (this.kind != null) ? List.of()
-				: this.lines.stream()
-					.filter((line) -> Markup.isOmission(line.text()) || Template.isIn(line) || line.text().equals("."))
-					.toList();
+		// An omission mark or a misspelt key before the first known key belongs to the
+		// file.
+		List<Line> marks = (this.kind != null) ? List.of() : this.lines.stream()
+			.filter((line) -> Markup.isOmission(line.text()) || Markup.isTemplate(line) || line.text().equals(".")
+					|| (next == Passage.Kind.YAML && line.isFromFile() && KEY.matcher(line.text()).lookingAt()))
+			.toList();
 		cut(this.lines.size());
 		this.lines.addAll(marks);
 		this.kind = next;

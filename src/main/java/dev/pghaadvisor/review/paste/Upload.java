@@ -14,6 +14,9 @@ public record Upload(String name, String text) {
 
 	public static final int MAX_BYTES = 2 * 1024 * 1024;
 
+	/** The start of a zip, which stands for the whole text of any archive. */
+	public static final String ARCHIVE = "PK\3\4";
+
 	private static final int LONGEST_NAME = 200;
 
 	private static final Pattern UNSEEN = Pattern.compile("[\\p{Cc}\\p{Cf}]");
@@ -21,6 +24,7 @@ public record Upload(String name, String text) {
 	public Upload {
 		name = UNSEEN.matcher(name.substring(Math.max(0, name.length() - LONGEST_NAME))).replaceAll("").strip();
 		name = name.isEmpty() ? "paste" : name;
+		text = (text.startsWith(ARCHIVE) || name.matches("(?i).*[.](zip|tar|t?gz|xz|bz2|zst|7z|rar)")) ? ARCHIVE : text;
 	}
 
 	/**

@@ -58,8 +58,8 @@ record Backups(Setup setup, Members members) {
 			this.members.all()
 				.stream()
 				.filter((member) -> member.promotable() && hosts.stream().noneMatch(member::isAt))
-				.forEach((member) -> links.add(link(member.name(), stanza.line()).broken("no-server",
-						member.own().at("postgresql/connect_address").line())));
+				.forEach((member) -> links
+					.add(link(member.name(), stanza.line()).broken("no-server", member.advertised())));
 		}
 	}
 

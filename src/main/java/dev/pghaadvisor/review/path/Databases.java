@@ -41,7 +41,9 @@ record Databases(Setup setup, Members members, Logins logins) {
 		Optional<Pooler> pooler = pooler(member);
 		Link pooled = link.as(Program.PGBOUNCER, link.check());
 		if (!postgresql.hasPort(target.port()) && !postgresql.forwarded().contains(target.port())) {
-			if (pooler.isPresent() && !postgresql.binds().isEmpty()) {
+			if (pooler.filter(
+					(one) -> one.listener().hasPort(target.port()) || !target.port().equals(member.address().port()))
+				.isPresent() && !postgresql.binds().isEmpty()) {
 				return through(pooler.get().listener().accept(pooled, target), pooler.get(), member);
 			}
 			if (target.port().equals("6432")) {

@@ -93,7 +93,6 @@ final class Dcs {
 			.distinct()
 			.limit(Members.MOST)
 			.toList();
-
 		// Patroni can list only some of the servers.
 		this.size = (this.stated > 0) ? this.stated : (endpoints.size() >= (this.etcd ? 3 : 2)) ? endpoints.size() : 0;
 		List<Server> unnamed = new ArrayList<>(this.servers);
@@ -130,10 +129,8 @@ final class Dcs {
 				.findFirst()
 				.ifPresent((url) -> add("", url, voter));
 		}
-		this.setup.etcd()
-			.stream()
+		this.setup.usualEtcd()
 			.filter((file) -> this.setup.etcdVoters().isEmpty())
-			.max(Comparator.comparing((file) -> file.peers().size()))
 			.ifPresent((file) -> file.peers()
 				.stream()
 				.map((peer) -> peer.split("=", 2))
@@ -163,7 +160,7 @@ final class Dcs {
 				.flatMap((file) -> Stream.concat(
 						file.at("advertise-client-urls").addresses().stream().limit(Members.MOST),
 						file.container().stream().flatMap((service) -> service.names().stream()).map(Address::of))))
-			.filter((one) -> one.isKnown() && !one.isLoopback())
+			.filter(Address::isRemote)
 			.map(Address::shortHost)
 			.collect(Collectors.toCollection(HashSet::new));
 		if (this.servers.size() < Members.MOST) {
@@ -194,10 +191,12 @@ final class Dcs {
 			.filter((server) -> endpoint.isLoopback() ? runsOn(server, member) || this.size == 1
 					: server.isAt(endpoint))
 			.toList();
-		Link link = Link
-			.of(Lane.LOCK, Program.DCS, CLIENT, there.isEmpty() ? Members.label(endpoint.host()) : there.get(0).label(),
-					file.dcsEndpoints().line())
-			.from(member);
+		String to = there.isEmpty() ? Members.label(endpoint.host()) : there.get(0).label();
+		Entry listed = file.dcsEndpoints();
+		Stream<Entry> items = listed.list()
+			.stream()
+			.filter((one) -> Address.of(one.text()).orPort("2379").equals(endpoint));
+		Link link = Link.of(Lane.LOCK, Program.DCS, CLIENT, to, items.findFirst().orElse(listed).line()).from(member);
 		PatroniFile other = member.like();
 		if (file.etcd().at("password").contradicts(other.etcd().at("password"))
 				&& !file.etcd().at("username").contradicts(other.etcd().at("username"))) {
@@ -242,11 +241,13 @@ final class Dcs {
 		boolean tls = client.usesEtcdTls();
 		boolean certain = own && server.file.isPresent() && client.isWhole();
 		if (reached.state() == State.SOUND && !speaks(urls, endpoint.port(), tls)) {
-			return reached.as(Program.DCS, "etcd-api-mismatch").faulty(certain, "tls", urls.line());
+			return reached.as(Program.DCS, "etcd-api-mismatch")
+				.calledAt(client.etcd().at("protocol").line().or(link.caller()))
+				.faulty(certain, "tls", urls.line());
 		}
-		Entry verify = file.at("client-cert-auth").or(file.at("client-transport-security/client-cert-auth"));
+		Entry verify = file.clientCertificates();
 		if (tls && verify.isOn() && !client.etcd().at("cert").isSet()) {
-			return reached.faulty(certain, "certificate", verify.line());
+			return reached.calledAt(client.etcd().line().keyOnly()).faulty(certain, "certificate", verify.line());
 		}
 		// Patroni continues with the URLs that etcd advertises.
 		Entry advertised = file.at("advertise-client-urls");
@@ -291,32 +292,10 @@ final class Dcs {
 					: link.assuming(Need.ETCD);
 		}
 		Link reached = Listener.of(urls, "2380", Need.ETCD).in(file.container()).accept(link, url);
-		return speaks(urls, url.port(), server.url.startsWith("https:"))
-				? Link.all(Stream.of(reached, joins(server, file))) : reached.broken("tls", urls.line());
-	}
-
-	/** A running etcd ignores these settings, but a new one doesn't form a cluster. */
-	private Link joins(Server server, EtcdFile file) {
-		Entry advertised = file.at("initial-advertise-peer-urls");
-		Entry token = file.at("initial-cluster-token");
-		Link link = Link.of(Lane.LOCK, Program.PEERS, "etcd-bootstrap-inconsistent", server.label(),
-				advertised.or(file.at("initial-cluster")).line());
-		for (EtcdFile other : this.setup.etcdVoters().isEmpty() ? this.files : List.<EtcdFile>of()) {
-			if (other.peers()
-				.stream()
-				.limit(Members.MOST)
-				.anyMatch((peer) -> peer.startsWith(server.name + "=") && advertised.isSet()
-						&& !Address.isPlaceholder(peer + " " + advertised.text())
-						&& !advertised.text().contains(peer.substring(peer.indexOf('=') + 1)))) {
-				return link.faulty(false, "other-host", other.at("initial-cluster").line());
-			}
-			if (token.contradicts(other.at("initial-cluster-token"))
-					&& !file.at("initial-cluster-state").word().equals("existing")
-					&& !other.at("initial-cluster-state").word().equals("existing")) {
-				return link.calledAt(token.line()).faulty(false, "token", other.at("initial-cluster-token").line());
-			}
-		}
-		return Link.NONE;
+		reached = speaks(urls, url.port(), server.url.startsWith("https:")) ? reached
+				: reached.broken("tls", urls.line());
+		// If the member itself advertises that URL, it listens on the wrong one.
+		return file.at("initial-advertise-peer-urls").text().contains(server.url) ? reached.reversed() : reached;
 	}
 
 	private static boolean runsOn(Server server, Member member) {
@@ -346,23 +325,11 @@ final class Dcs {
 				: Link.any(clientLinks(member).stream());
 	}
 
-	/** Patroni learns etcd's other members, but no other DCS's. */
-	Link access(Member member, Member lost) {
-		List<Address> endpoints = endpoints(member);
-		boolean cut = (!this.etcd || client(member).usesEtcdProxy()) && !endpoints.isEmpty()
-				&& endpoints.stream().allMatch((one) -> !one.isLoopback() && lost.isAt(one));
-		return cut ? Link
-			.of(Lane.LOCK, Program.DCS, "dcs-single-endpoint", lost.name(), client(member).dcsEndpoints().line())
-			.faulty(client(member) == member.own(), "majority", lost.own().at("postgresql/connect_address").line())
-				: access(member);
-	}
-
 	/** Whether the DCS keeps its majority without a database host. */
 	Link without(Member lost) {
 		boolean local = !client(lost).usesEtcdProxy() && this.etcd && !endpoints(lost).isEmpty()
 				&& endpoints(lost).stream().allMatch(Address::isLoopback);
-		return without(lost.name(), (server) -> runsOn(server, lost), local ? 1 : 0,
-				lost.own().at("postgresql/connect_address").line());
+		return without(lost.name(), (server) -> runsOn(server, lost), local ? 1 : 0, lost.advertised());
 	}
 
 	/** The same for each of the DCS's own hosts. */

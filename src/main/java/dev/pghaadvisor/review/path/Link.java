@@ -20,7 +20,7 @@ import dev.pghaadvisor.text.Message;
  * @param from the member that connects, or empty
  * @param to the host that listens, or empty
  * @param caller the line that says where to connect
- * @param listener the line that disagrees with it, if any
+ * @param listener the line that disagrees with it, or that confirms a sound link
  * @param why the last part of the key of the sentence that explains a fault
  * @param need what would settle an unknown link, or confirm an assumption
  */
@@ -75,6 +75,14 @@ public record Link(Lane lane, Program program, String check, String from, String
 		return links.min(Comparator.comparing(Link::state)).orElse(NONE);
 	}
 
+	/**
+	 * @param interchangeable whether any of these hosts can serve the clients
+	 */
+	static List<Link> withSpares(List<Link> links, boolean interchangeable) {
+		boolean spare = interchangeable && links.stream().anyMatch((link) -> link.state != State.BROKEN);
+		return links.stream().map((link) -> spare ? link.atWorst(State.DOUBTFUL, Need.LINE) : link).toList();
+	}
+
 	Link from(Member member) {
 		return new Link(this.lane, this.program, this.check, member.name(), this.to, this.state, this.caller,
 				this.listener, this.why, this.need);
@@ -88,6 +96,16 @@ public record Link(Lane lane, Program program, String check, String from, String
 	Link calledAt(Line line) {
 		return new Link(this.lane, this.program, this.check, this.from, this.to, this.state, line, this.listener,
 				this.why, this.need);
+	}
+
+	/** Names the listener's line first, because that is the one to correct. */
+	Link reversed() {
+		return (isFaulty() && this.listener.number() > 0)
+				? calledAt(this.listener).with(this.state, this.why, this.caller, this.need) : this;
+	}
+
+	Link confirmedBy(Line other) {
+		return (this.state == State.SOUND) ? with(State.SOUND, "", other, this.need) : this;
 	}
 
 	Link broken(String reason, Line other) {

@@ -72,8 +72,10 @@ record Listener(List<Address> binds, Line line, boolean certain, Set<String> for
 		// A cloud can map a public address to a private one.
 		boolean mapped = (target.isPublic() || !this.forwarded.isEmpty())
 				&& onPort.stream().anyMatch((bind) -> !bind.isLoopback() && !bind.isPublic() && !isUnusable(bind));
-		return onPort.stream().anyMatch((bind) -> takes(bind, target)) ? link
-				: link.faulty(this.certain && !mapped, "address", this.line);
+		if (onPort.stream().noneMatch((bind) -> takes(bind, target))) {
+			return link.faulty(this.certain && !mapped, "address", this.line);
+		}
+		return target.isLoopback() ? link : link.confirmedBy(this.line);
 	}
 
 	/** A name might stand for the other side's address, because it is never resolved. */

@@ -26,6 +26,8 @@ final class Logins {
 
 	static final Address ANYWHERE = Address.of("");
 
+	private static final String LOGIN = "replication-login-fails";
+
 	private static final int MOST_REJECTS = 16;
 
 	private final Setup setup;
@@ -158,6 +160,10 @@ final class Logins {
 		Link link = Link
 			.of(Lane.REPLICATION, Program.POSTGRESQL, "hba-replication-missing", leader.name(), rules.line().keyOnly())
 			.from(replica);
+		Link named = compared(replica, leader, "username");
+		if (named.isFaulty()) {
+			return named;
+		}
 		// The file can have been edited since the bootstrap, and a streaming replica
 		// suggests that it was.
 		boolean outdated = this.setup.streams() && (!rules.isSet() || rules == file.at("bootstrap/pg_hba"));
@@ -169,6 +175,9 @@ final class Logins {
 				(rule) -> rule.isForReplication(user));
 		Link judged = judge(link, leader, file, login.at("sslmode").word(), first, true);
 		Optional<HbaLine> rule = first.apply(true).or(() -> first.apply(false));
+		if (judged.why().equals("tls") && login.at("sslmode").word().equals("disable")) {
+			judged = judged.calledAt(login.at("sslmode").line());
+		}
 		if (judged.state() != State.SOUND || rule.isEmpty()) {
 			return outdated ? judged.atWorst(State.SOUND, Need.HBA) : judged;
 		}
@@ -177,34 +186,38 @@ final class Logins {
 			.sorted(Comparator.comparing((one) -> one.need().isEmpty())));
 	}
 
-	/** Only the first leader creates the role, so all members need the same login. */
 	private Link credentials(Member replica, Member leader, HbaLine rule) {
 		Entry login = replica.file().login("replication");
-		Entry other = leader.file().login("replication");
-		Function<Line, Link> link = (line) -> Link
-			.of(Lane.REPLICATION, Program.POSTGRESQL, "replication-login-fails", leader.name(), line)
-			.from(replica);
+		Link link = Link.of(Lane.REPLICATION, Program.POSTGRESQL, LOGIN, leader.name(), rule.line()).from(replica);
 		if (rule.method().equals("cert") && replica.file().isWhole() && !login.at("sslcert").isSet()) {
-			return link.apply(login.line().keyOnly()).faulty(false, "certificate", rule.line());
-		}
-		Link open = (isUsual(rule, login) || this.setup.streams()) ? Link.NONE
-				: link.apply(rule.line()).unknown(Need.LINE);
-		for (String key : rule.method().matches("md5|password|scram-sha-256") ? List.of("username", "password")
-				: List.of("username")) {
-			// The finding is at the member that differs from most.
-			boolean odd = login.at(key).contradicts(replica.like().login("replication").at(key));
-			Link compared = link.apply((odd ? login : other).at(key).line().with(key + ": …"));
-			if (login.at(key).contradicts(other.at(key))) {
-				return compared.faulty(!this.setup.streams(), "login",
-						(odd ? other : login).at(key).line().with(key + ": …"));
-			}
-			if (login.at(key).mightDifferFrom(other.at(key))) {
-				open = this.setup.streams() ? compared.assuming(Need.HIDDEN) : compared.unknown(Need.HIDDEN);
-			}
+			return link.calledAt(login.line().keyOnly()).faulty(false, "certificate", rule.line());
 		}
 		Entry hashes = this.setup.postgresql(leader.file(), "parameters/password_encryption");
-		return (rule.method().startsWith("scram") && hashes.word().equals("md5"))
-				? link.apply(rule.line()).faulty(false, "hash", hashes.line()) : open;
+		return Link.all(Stream
+			.of(compared(replica, leader, "username"),
+					rule.method().matches("md5|password|scram-sha-256") ? compared(replica, leader, "password") : link,
+					(isUsual(rule, login) || this.setup.streams()) ? link : link.unknown(Need.LINE),
+					(rule.method().startsWith("scram") && hashes.word().equals("md5"))
+							? link.faulty(false, "hash", hashes.line()) : link)
+			.sorted(Comparator.comparing((one) -> one.need().isEmpty())));
+	}
+
+	/** Only the first leader creates the role, so all members need the same login. */
+	private Link compared(Member replica, Member leader, String key) {
+		Entry own = replica.file().login("replication").at(key);
+		Entry other = leader.file().login("replication").at(key);
+		// The finding is at the member that differs from most.
+		boolean odd = own.contradicts(replica.like().login("replication").at(key));
+		Link link = Link
+			.of(Lane.REPLICATION, Program.POSTGRESQL, LOGIN, leader.name(),
+					(odd ? own : other).line().with(key + ": …"))
+			.from(replica);
+		if (own.contradicts(other)) {
+			return link.faulty(!this.setup.streams(), "login", (odd ? other : own).line().with(key + ": …"));
+		}
+		return own.mightDifferFrom(other)
+				? link.unknown(Need.HIDDEN).atWorst(this.setup.streams() ? State.SOUND : State.UNKNOWN, Need.HIDDEN)
+				: link;
 	}
 
 	/**

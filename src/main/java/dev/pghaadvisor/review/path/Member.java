@@ -38,6 +38,10 @@ public record Member(String name, Address address, Set<String> hosts, boolean pr
 		return file(path).at(path);
 	}
 
+	Line advertised() {
+		return this.own.at("postgresql/connect_address").line();
+	}
+
 	boolean isAt(Address other) {
 		return other.isKnown() && this.hosts.contains(other.shortHost());
 	}

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,13 +52,31 @@ final class Members {
 				.max(Comparator.comparing(PatroniFile::isWhole))
 				.orElse(NO_FILE);
 			unused.removeIf((file) -> file == own);
-			add(peer.name(), peer.address(), peer.promotable() && own.isPromotable(), own);
+			add(peer.name(), setup.list().isPresent() ? peer.address() : likeliest(peer, own, setup),
+					peer.promotable() && own.isPromotable(), own);
 		}
 		complete(setup.servers().stream().limit(MOST).toList(),
 				setup.list().filter((list) -> !list.fragment()).isEmpty());
 		if (this.all.isEmpty()) {
 			add("", Address.of(""), true, this.like);
 		}
+	}
+
+	/**
+	 * One mistyped line doesn't move a member, because several lines have its address.
+	 */
+	private static Address likeliest(Setup.Peer peer, PatroniFile own, Setup setup) {
+		Address api = Address.of(own.at("restapi/connect_address").text());
+		List<Address> votes = new ArrayList<>(List.of(api, peer.address()));
+		List.of("restapi/listen", "postgresql/listen").forEach((path) -> votes.addAll(own.at(path).addresses()));
+		setup.servers()
+			.stream()
+			.filter((one) -> one.name().equals(peer.name()))
+			.forEach((one) -> votes.add(one.address()));
+		Function<Address, Long> count = (
+				host) -> votes.stream().filter((one) -> one.host().equals(host.host())).count();
+		boolean outvoted = peer.address().isNeighbourOf(api) && count.apply(api) >= count.apply(peer.address());
+		return outvoted ? new Address(api.host(), peer.address().port()) : peer.address();
 	}
 
 	/** One member's file says nothing about the others, but HAProxy lists them all. */
@@ -89,14 +108,11 @@ final class Members {
 	}
 
 	private Member add(String name, Address address, boolean promotable, PatroniFile own) {
-		Set<String> hosts = Stream
-			.of(Stream.of(Address.of(name), address),
-					Stream.of("postgresql", "restapi")
-						.map((section) -> own.at(section + "/connect_address").text())
-						.map(Address::of),
-					own.container().stream().flatMap((service) -> service.names().stream()).map(Address::of))
-			.flatMap((some) -> some)
-			.filter((one) -> one.isKnown()
+		Stream<String> names = Stream.concat(
+				Stream.of(name, address.host(), own.address().host(), own.at("restapi/connect_address").text()),
+				own.container().stream().flatMap((service) -> service.names().stream()));
+		Set<String> hosts = names.map(Address::of)
+			.filter((one) -> one.isKnown() && !one.isNeighbourOf(address)
 					&& (!one.isLoopback() || own.listensOnLoopback("postgresql") || own == NO_FILE))
 			.map(Address::shortHost)
 			.collect(Collectors.toCollection(HashSet::new));

@@ -3,6 +3,7 @@ package dev.pghaadvisor.review.path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -14,6 +15,7 @@ import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Proxy;
 import dev.pghaadvisor.review.config.RestPath;
 import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.config.VrrpInstance;
 import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.review.path.Link.Lane;
 import dev.pghaadvisor.review.path.Link.Program;
@@ -38,23 +40,29 @@ record Proxies(Setup setup, Members members, Databases databases) {
 				frontends.stream().findFirst().orElse(proxy).bindLine(), Need.HAPROXY);
 	}
 
+	static Stream<Listener> listeners(Stream<Proxy> sections) {
+		return sections.limit(MOST)
+			.filter((one) -> !one.binds().isEmpty())
+			.map((one) -> new Listener(one.binds(), one.bindLine(), Need.HAPROXY));
+	}
+
 	List<Link> links() {
 		List<Link> links = new ArrayList<>();
-		for (HaproxyFile file : this.setup.haproxy().stream().filter((one) -> !one.fragment()).toList()) {
+		for (HaproxyFile file : this.setup.wholeHaproxy()) {
 			List<Proxy> writes = file.toLeader(MOST);
 			// A section can exist only for the checks that others track.
 			writes.stream()
 				.filter((proxy) -> writes.stream().noneMatch((other) -> other.tracked().equals(proxy.name()))
 						|| !front(proxy).binds().isEmpty())
 				.forEach((proxy) -> links.add(entry(file, proxy)));
-			writes.stream().filter(file.writes()::contains).forEach((proxy) -> links.add(role(proxy)));
+			writes.stream().filter(file.writes()::contains).flatMap(this::role).forEach(links::add);
 			if (writes.isEmpty() && !file.databases().isEmpty()) {
 				links.add(Link.of(Lane.WRITE, Program.HAPROXY, ROLE, "", file.line()).unknown(Need.WRITE_PROXY));
 			}
 			Stream.concat(writes.stream(), file.databases().stream().limit(MOST))
 				.distinct()
 				.filter((proxy) -> !proxy.tracked().isEmpty() || !this.setup.isPoolerTier(proxy))
-				.forEach((proxy) -> servers(proxy, writes.contains(proxy), links));
+				.forEach((proxy) -> servers(file, proxy, writes.contains(proxy), links));
 		}
 		boolean expected = !this.setup.haproxy().isEmpty()
 				|| this.setup.writeVips().stream().anyMatch((vip) -> vip.tests(CheckScript.Tests.PROXY));
@@ -73,11 +81,8 @@ record Proxies(Setup setup, Members members, Databases databases) {
 		Listener front = front(proxy);
 		Link link = Link.of(Lane.WRITE, Program.HAPROXY, "address-conflict",
 				front.port().matches("\\d{1,5}") ? ":" + front.port() : "", front.line());
-		Stream<Listener> sections = file.proxies()
-			.stream()
-			.limit(MOST)
-			.filter((other) -> !proxy.frontends().contains(other))
-			.map((other) -> new Listener(other.binds(), other.bindLine(), Need.HAPROXY));
+		Stream<Listener> sections = listeners(
+				file.proxies().stream().filter((other) -> !proxy.frontends().contains(other)));
 		Stream<Listener> neighbours = this.members.all()
 			.stream()
 			.filter((member) -> sources().stream().anyMatch(member::isAt) || member.has(front.line()))
@@ -89,36 +94,55 @@ record Proxies(Setup setup, Members members, Databases databases) {
 			.orElse(front.binds().isEmpty() ? link.unknown(Need.HAPROXY) : link);
 	}
 
-	private Link role(Proxy proxy) {
-		Link link = Link.of(Lane.HEALTH, Program.API, ROLE, "", proxy.request().or(proxy.header()).line());
+	private Stream<Link> role(Proxy proxy) {
+		Link link = Link.of(Lane.HEALTH, Program.API, ROLE, "",
+				(proxy.checksHttp() ? proxy.request() : proxy.get("check").or(proxy.header())).line());
 		Directive step = proxy.get("tcp-check");
 		if (proxy.servers().size() < 2) {
-			return link;
+			return Stream.of(link);
 		}
 		if (proxy.get("check").word(1).equals("external-check") || (step.isPresent() && !step.word(1).equals("connect"))
 				|| proxy.servers().stream().anyMatch((server) -> server.has("agent-check") || server.has("track"))) {
-			return link.unknown(Need.AGENT);
+			return Stream.of(link.unknown(Need.AGENT));
 		}
-		return this.setup.isPoolerTier(proxy) ? link.unknown(Need.POOLER_TIER)
-				: proxy.isRoleBlind() ? link.broken("role", Line.NONE) : link;
-	}
-
-	/** The addresses of the HAProxy hosts, as far as Keepalived names them. */
-	List<Address> sources() {
-		return this.setup.writeVips()
+		if (this.setup.isPoolerTier(proxy)) {
+			return Stream.of(link.unknown(Need.POOLER_TIER));
+		}
+		if (proxy.isRoleBlind()) {
+			return Stream.of(link.broken((proxy.checksHttp() && proxy.path() == RestPath.REPLICA) ? "replica" : "role",
+					Line.NONE));
+		}
+		if (proxy.path() == RestPath.EVERY_MEMBER && !proxy.expectsBody()) {
+			return Stream.of(link.faulty(false, "no-lock", Line.NONE));
+		}
+		return proxy.servers()
 			.stream()
 			.limit(Members.MOST)
-			.flatMap((vip) -> vip.hosts().stream().limit(Members.MOST))
-			.filter(Address::isIp)
+			.map((server) -> (server.has("check") || server.has("disabled")) ? link
+					: link.calledAt(server.line()).broken("unchecked", Line.NONE));
+	}
+
+	/** The addresses of the HAProxy hosts, as far as Keepalived's files agree on them. */
+	List<Address> sources() {
+		List<VrrpInstance> all = this.setup.writeVips()
+			.stream()
+			.limit(Members.MOST)
+			.filter((one) -> one.hosts().size() <= Members.MOST)
+			.toList();
+		BiPredicate<VrrpInstance, Address> agreed = (own, host) -> all.stream()
+			.noneMatch((peer) -> own.isPeerOf(peer) && peer.hosts().size() > 1 && !peer.hosts().contains(host));
+		return all.stream()
+			.flatMap((own) -> own.hosts().stream().filter((host) -> host.isIp() && agreed.test(own, host)))
 			.distinct()
 			.limit(Members.MOST)
 			.toList();
 	}
 
-	private void servers(Proxy proxy, boolean writes, List<Link> links) {
+	private void servers(HaproxyFile file, Proxy proxy, boolean writes, List<Link> links) {
 		List<Proxy.Server> servers = proxy.servers().stream().limit(Members.MOST).toList();
 		List<Address> known = Stream.concat(sources().stream(),
 				this.members.all().stream().filter((member) -> member.has(proxy.header().line())).map(Member::address))
+			.filter((one) -> !one.isLoopback() || this.setup.isDemo())
 			.distinct()
 			.toList();
 		List<Address> sources = known.isEmpty() ? List.of(Logins.ANYWHERE) : known;
@@ -130,18 +154,14 @@ record Proxies(Setup setup, Members members, Databases databases) {
 		Lane health = writes ? Lane.HEALTH : Lane.READ;
 		links.add(request(proxy, servers, health));
 		for (Member member : this.members.all()) {
-			Line own = member.own().at("postgresql/connect_address").line();
+			Line own = member.advertised();
 			Proxy.Server server = this.members.server(member, servers).orElse(null);
 			if (writes && member.promotable()) {
-				Link listed = Link.of(Lane.WRITE, Program.POSTGRESQL, MISSING, member.name(),
-						(server != null) ? server.line() : proxy.header().line());
-				links.add((server != null)
-						? (server.has("disabled") ? listed.broken("no-server", own)
-								: (server.option("weight").number(1) == 0)
-										? listed.broken("weight", server.option("weight").line()) : listed)
-						: (comparable
-								&& servers.stream().anyMatch((one) -> one.address().isComparableTo(member.address())))
-										? listed.broken("no-server", own) : listed.unknown(Need.ADDRESSES));
+				Link listed = Link.of(Lane.WRITE, Program.POSTGRESQL, MISSING, member.name(), proxy.header().line());
+				boolean absent = comparable
+						&& servers.stream().anyMatch((one) -> one.address().isComparableTo(member.address()));
+				Link missing = absent ? listed.broken("no-server", own) : listed.unknown(Need.ADDRESSES);
+				links.add((server != null) ? enabled(listed, server) : missing);
 			}
 			if (server == null) {
 				continue;
@@ -157,13 +177,25 @@ record Proxies(Setup setup, Members members, Databases databases) {
 			// PostgreSQL expects its own protocol first, also for TLS.
 			Optional<String> foreign = Stream.of("send-proxy", "send-proxy-v2", "ssl").filter(server::has).findFirst();
 			if (foreign.isPresent()) {
-				link = link.faulty(!foreign.get().equals("ssl"), "protocol", server.option(foreign.get()).line());
+				link = link.calledAt(server.option(foreign.get()).line())
+					.faulty(!foreign.get().equals("ssl"), "protocol", Line.NONE);
+			}
+			Proxy.Server tracked = file.tracked(server).orElse(server);
+			if (!tracked.address().host().equals(target.host())
+					&& this.members.at(tracked.address()).filter((other) -> other != member).isPresent()) {
+				link = link.broken("other-host", tracked.line());
 			}
 			links.addAll(this.databases.reach(link, member, target, writes ? sources : List.of()));
 			if (proxy.checksHttp() && server.has("check")) {
 				links.add(check(proxy, server, member, health));
 			}
 		}
+	}
+
+	private static Link enabled(Link link, Proxy.Server server) {
+		Directive off = server.option("disabled")
+			.or((server.option("weight").number(1) == 0) ? server.option("weight") : Directive.ABSENT);
+		return off.isPresent() ? link.calledAt(off.line()).broken("disabled", Line.NONE) : link;
 	}
 
 	/** The faults of a health check that need no other file. */
@@ -174,15 +206,21 @@ record Proxies(Setup setup, Members members, Databases databases) {
 			.toList();
 		String api = this.members.all().get(0).api(this.setup.vips()).port();
 		if (checked.stream().anyMatch((server) -> List.of("8008", api).contains(proxy.checkPort(server)))) {
-			Directive expect = proxy.get("http-check expect");
 			if (proxy.path() == RestPath.NOBODY
 					|| (lane == Lane.HEALTH && this.setup.shared().whole() && !this.setup.shared().isStandbyCluster()
-							&& this.setup.haproxy().stream().allMatch((file) -> file.writes().size() < 2)
+							&& (this.setup.writes().size() < 2 || !proxy.name().contains("standby"))
 							&& proxy.request().line().text().contains("/standby"))) {
 				return link.apply(proxy.request().line()).broken("path", Line.NONE);
 			}
-			if (lane == Lane.HEALTH && expect.word(2).equals("status") && expect.word(3).matches("(?!200)\\d{3}")) {
-				return link.apply(expect.line()).broken("path", proxy.request().line());
+			Directive wrong = proxy.expects(
+					".* (! status 200|(?<!! )status (?!200)\\d{3}|! r?string .*(primary|master).*|(?<!! )r?string .*replica.*)");
+			if (lane == Lane.HEALTH && wrong.isPresent() && proxy.path() != RestPath.REPLICA) {
+				return link.apply(wrong.line()).broken("path", Line.NONE);
+			}
+			Directive renamed = proxy.expects("(?!.*(! |primary.*master|master.*primary)).*string .*"
+					+ this.setup.versions().absentRole() + ".*");
+			if (renamed.isPresent()) {
+				return link.apply(renamed.line()).faulty(this.setup.versions().knows("patroni"), "renamed", Line.NONE);
 			}
 		}
 		return checked.stream()
@@ -198,8 +236,19 @@ record Proxies(Setup setup, Members members, Databases databases) {
 		if (server.has("addr") && this.members.at(host).filter((other) -> other != member).isPresent()) {
 			return link.broken("other-host", member.own().at("restapi/connect_address").line());
 		}
-		return member.answer(link, new Address(host.host(), proxy.checkPort(server)), proxy.checksWithTls(server),
-				server.has("crt"), this.setup.vips());
+		Link answered = member.answer(link, new Address(host.host(), proxy.checkPort(server)),
+				proxy.checksWithTls(server), server.has("crt"), this.setup.vips());
+		// An option can be inherited, or be missing from the line that all servers
+		// inherit.
+		boolean shared = proxy.servers().stream().limit(MOST).noneMatch(proxy::checksWithTls);
+		return answered.calledAt(switch (answered.why()) {
+			case "port" -> server.option("port").line().or(server.line());
+			case "tls" -> server.option("check-ssl")
+				.or(shared ? proxy.get("default-server") : Directive.ABSENT)
+				.line()
+				.or(server.line());
+			default -> server.line();
+		});
 	}
 
 }

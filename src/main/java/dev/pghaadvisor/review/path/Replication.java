@@ -58,16 +58,20 @@ record Replication(Setup setup, Members members, Logins logins) {
 			return link.broken("vip", this.setup.vipLine(address.host()));
 		}
 		Link reached = listener.accept(link, address);
+		// A host can have a second network, but rarely two addresses in one.
+		Entry second = member.own()
+			.at((program == Program.API) ? "postgresql/connect_address" : "restapi/connect_address");
+		if (address.isNeighbourOf(Address.of(second.text())) && !member.isAt(address)) {
+			reached = reached.faulty(this.members.at(address).isPresent(), "other-host", second.line());
+		}
 		for (Member other : this.members.all()) {
 			Entry same = other.own().at(path);
-			if (other != member && address.isKnown() && Address.of(same.text()).equals(address)) {
+			if (other != member && address.isKnown() && Address.of(same.text()).equals(address)
+					&& other.isAt(address)) {
 				reached = reached.broken("twice", same.line());
 			}
 		}
-		// A host can have a second network, but rarely two addresses in one.
-		Entry api = member.own().at("restapi/connect_address");
-		return (program == Program.POSTGRESQL && address.isNeighbourOf(Address.of(api.text())))
-				? reached.faulty(false, "other-host", api.line()) : reached;
+		return reached;
 	}
 
 }

@@ -19,14 +19,12 @@ import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.review.paste.Passage;
 import dev.pghaadvisor.review.path.Link.Lane;
 import dev.pghaadvisor.review.path.Link.Program;
-import dev.pghaadvisor.review.path.Link.State;
 import dev.pghaadvisor.review.syntax.Flaw;
 import dev.pghaadvisor.review.syntax.HaproxySyntax;
 import dev.pghaadvisor.review.syntax.KeepalivedSyntax;
-import dev.pghaadvisor.review.syntax.PatroniSyntax;
-import dev.pghaadvisor.review.syntax.PgBouncerSyntax;
 import dev.pghaadvisor.review.syntax.PostgresSyntax;
 import dev.pghaadvisor.review.syntax.ScriptSyntax;
+import dev.pghaadvisor.review.syntax.SettingSyntax;
 
 /** Whether each program accepts its files, and whether the review understands them. */
 final class Startup {
@@ -42,26 +40,22 @@ final class Startup {
 
 	/** The programs in front of the members. */
 	List<Link> entries() {
-		List<Link> proxies = this.setup.haproxy()
+		List<Link> links = new ArrayList<>(Link.withSpares(this.setup.haproxy()
 			.stream()
 			.map((file) -> Link.to(Lane.WRITE, Program.HAPROXY, "", HaproxySyntax.flaws(file).stream()))
-			.toList();
-		boolean spare = proxies.stream().anyMatch((link) -> link.state() != State.BROKEN);
-		List<Link> links = new ArrayList<>();
-		proxies.forEach((link) -> links.add(spare ? link.atWorst(State.DOUBTFUL, Need.LINE) : link));
+			.toList(), true));
+		List<VrrpInstance> instances = this.setup.writeVips().stream().limit(2L * Members.MOST).toList();
+		links.addAll(Link.withSpares(instances.stream()
+			.map((instance) -> Link.to(Lane.WRITE, Program.VIP, "", KeepalivedSyntax.flaws(instance).stream()))
+			.toList(), !this.setup.isDirect()));
 		this.setup.pgbouncer()
 			.forEach((file) -> links
-				.add(Link.to(Lane.WRITE, Program.PGBOUNCER, "", PgBouncerSyntax.flaws(file).stream())));
-		this.setup.writeVips().stream().limit(2L * Members.MOST).forEach((instance) -> {
-			links.add(Link.to(Lane.WRITE, Program.VIP, "", KeepalivedSyntax.flaws(instance).stream()));
-			// In front of HAProxy, a weighted check can't take the address from all
-			// hosts.
-			instance.tracked()
-				.stream()
-				.limit(Members.MOST)
-				.filter((one) -> this.setup.isDirect() || one.weight() == 0)
-				.forEach((one) -> links.add(script(one)));
-		});
+				.add(Link.to(Lane.WRITE, Program.PGBOUNCER, "", SettingSyntax.flaws(file).stream())));
+		// In front of HAProxy, a weighted check can't take the address from all hosts.
+		instances.stream()
+			.flatMap((instance) -> instance.tracked().stream().limit(Members.MOST))
+			.filter((one) -> this.setup.isDirect() || one.weight() == 0)
+			.forEach((one) -> links.add(script(one)));
 		return links;
 	}
 
@@ -81,7 +75,7 @@ final class Startup {
 	Link of(Member member) {
 		PatroniFile file = member.file();
 		Companions companions = this.setup.companions();
-		List<Flaw> flaws = new ArrayList<>(PatroniSyntax.flaws(this.setup, member.own()));
+		List<Flaw> flaws = new ArrayList<>(SettingSyntax.flaws(this.setup, member.own()));
 		List<Line> sent = companions.hba().stream().map((one) -> one.rules().line()).toList();
 		Entry rules = HbaLine.source(this.setup, file);
 		// A running cluster has left the rules of its bootstrap behind.
@@ -112,17 +106,10 @@ final class Startup {
 			}
 			boolean own = isFor(file, conf.root().line(), confs.size());
 			// PostgreSQL doesn't check a value that Patroni overrides.
-			parameters(conf.root(), false)
-				.forEach(
-						(flaw) -> flaws.add(
-								certainIf(
-										own && (conf.hint().contains(".auto.")
-												|| !this.setup
-													.managed(file,
-															"parameters/"
-																	+ flaw.line().text().strip().split("\\W", 2)[0])
-													.isSet()),
-										flaw)));
+			for (Flaw flaw : parameters(conf.root(), false)) {
+				Entry managed = this.setup.managed(file, "parameters/" + flaw.line().text().strip().split("\\W", 2)[0]);
+				flaws.add(certainIf(own && (conf.hint().contains(".auto.") || !managed.isSet()), flaw));
+			}
 		}
 		return Link.to(Lane.REPLICATION, Program.POSTGRESQL, member.name(), flaws.stream());
 	}

@@ -12,6 +12,7 @@ import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.CheckScript;
 import dev.pghaadvisor.review.config.CheckScript.Tests;
 import dev.pghaadvisor.review.config.Directive;
+import dev.pghaadvisor.review.config.HaproxyFile;
 import dev.pghaadvisor.review.config.Majority;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.RestPath;
@@ -21,14 +22,13 @@ import dev.pghaadvisor.review.config.VrrpInstance;
 import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.review.path.Link.Lane;
 import dev.pghaadvisor.review.path.Link.Program;
-import dev.pghaadvisor.review.path.Link.State;
 
 /** Where the virtual IP goes, and what listens on it there. */
 record Vips(Setup setup, Members members, Databases databases) {
 
-	private static final String ELECTION = "vip-not-tied-to-leader";
+	static final String ELECTION = "vip-not-tied-to-leader";
 
-	private static final String SERVICE = "vip-unreachable";
+	static final String SERVICE = "vip-unreachable";
 
 	private static final Pattern PEER_CHECK = Pattern.compile(":(\\d{2,5})/(?:liveness|readiness)");
 
@@ -45,9 +45,7 @@ record Vips(Setup setup, Members members, Databases databases) {
 				.limit(Members.MOST)
 				.flatMap((one) -> Stream.concat(check(instance, one, instances), peerChecks(one))))
 			.toList();
-		// Any HAProxy host can serve the clients.
-		boolean spare = !direct && checks.stream().anyMatch((link) -> !link.isFaulty());
-		checks.forEach((link) -> links.add(spare ? link.atWorst(State.DOUBTFUL, Need.SCRIPT) : link));
+		links.addAll(Link.withSpares(checks, !direct));
 		List<String> vips = Stream
 			.concat(instances.stream().flatMap((instance) -> instance.vips().stream()),
 					this.setup.companions().vipManagers().stream().map((manager) -> manager.ip().word()))
@@ -56,81 +54,46 @@ record Vips(Setup setup, Members members, Databases databases) {
 			.limit(Members.MOST)
 			.toList();
 		vips.forEach((vip) -> links.add(unused(vip, instances)));
-		links.addAll(sameAddress(instances, direct));
+		links.addAll(managers());
 		if (!vips.isEmpty()) {
-			links.addAll(direct ? toMembers(vips, instances) : toProxies(vips));
+			links.addAll(direct ? toMembers(vips, instances)
+					: this.setup.wholeHaproxy().stream().map((file) -> toProxy(file, vips)).toList());
 		}
 		return links;
 	}
 
-	private static Link link(VrrpInstance instance, String check, Line caller) {
+	static Link link(VrrpInstance instance, String check, Line caller) {
 		return Link.of(Lane.WRITE, Program.VIP, check,
 				instance.vips().stream().findFirst().map(Members::label).orElse(""), caller);
 	}
 
-	/** Applications know one address, so every host must offer it to writes. */
-	private List<Link> sameAddress(List<VrrpInstance> writes, boolean direct) {
-		List<VrrpInstance> all = this.setup.vrrp()
-			.stream()
-			.limit(4L * Members.MOST)
-			.filter((one) -> !one.vips().isEmpty())
-			.toList();
-		List<Link> links = new ArrayList<>();
-		Majority.of(writes.stream().filter((one) -> !one.vips().isEmpty()).toList(), VrrpInstance::vips)
-			.ifPresent((usual) -> {
-				for (VrrpInstance one : all) {
-					boolean sameRouter = one.block()
-						.get("virtual_router_id")
-						.last()
-						.equals(usual.block().get("virtual_router_id").last());
-					if (one.file() == usual.file() || !(direct || sameRouter)
-							|| writes.stream().anyMatch((own) -> own.file() == one.file() && own.isPeerOf(usual))) {
-						continue;
-					}
-					links.add(one.isPeerOf(usual)
-							? link(one, ELECTION, one.block().directive().line()).faulty(direct, "role", Line.NONE)
-							: link(one, "vrrp-peers-differ", address(one)).faulty(direct && !one.fragment(),
-									"other-vip", address(usual)));
-				}
-			});
-		List<VipManager> managers = this.setup.companions()
+	/** Each member must offer the same address for writes. */
+	private List<Link> managers() {
+		List<VipManager> all = this.setup.companions()
 			.vipManagers()
 			.stream()
 			.filter((one) -> Address.of(one.ip().word()).isIp()
 					&& !one.key().word().matches("/(replica|read-only|a?sync).*"))
 			.toList();
-		Majority.of(managers, (one) -> one.ip().word())
-			.ifPresent((usual) -> managers.stream()
-				.filter((one) -> !one.ip().word().equals(usual.ip().word()) && managers.stream()
-					.noneMatch((own) -> own.ip().word().equals(usual.ip().word())
-							&& own.value().text().equals(one.value().text())
-							&& this.setup.memberHosts().contains(own.value().word())))
-				.forEach((one) -> links
-					.add(Link.of(Lane.WRITE, Program.VIP, "vip-manager-mismatch", one.ip().word(), one.ip().line())
-						.broken("other-vip", usual.ip().line()))));
-		if (direct && writes.isEmpty() && managers.isEmpty() && !all.isEmpty()) {
-			links.add(
-					link(all.get(0), ELECTION, all.get(0).block().directive().line()).faulty(false, "path", Line.NONE));
-		}
+		List<Link> links = new ArrayList<>();
+		Majority.outliers(all, (one) -> one.ip().word(), (one, usual) -> {
+			// A member can also hold a second address.
+			if (!this.setup.memberHosts().contains(one.value().word()) || all.stream()
+				.noneMatch((own) -> own.ip().word().equals(usual.ip().word())
+						&& own.value().text().equals(one.value().text()))) {
+				links.add(Link.of(Lane.WRITE, Program.VIP, "vip-manager-mismatch", one.ip().word(), one.ip().line())
+					.broken("other-vip", usual.ip().line()));
+			}
+		});
 		return links;
-	}
-
-	private static Line address(VrrpInstance instance) {
-		return instance.block().block("virtual_ipaddress").children().get(0).directive().line();
 	}
 
 	/** The leader's host must win the election, whichever member leads. */
 	private Link election(VrrpInstance own, List<VrrpInstance> instances) {
-		if (!own.tests(Tests.LEADER) && !own.tests(Tests.ROLE_IN_JSON)) {
+		if (!own.followsLeader()) {
 			boolean blind = own.tests(Tests.ANY_MEMBER) && !own.tests(Tests.UNKNOWN) && !own.tests(Tests.NOTHING);
-			return blind ? link(own, ELECTION, own.tracked().get(0).command().line()).broken("role", Line.NONE)
-					: link(own, ELECTION,
-							own.tracked()
-								.stream()
-								.map((one) -> one.command().line())
-								.findFirst()
-								.orElse(own.block().directive().line()))
-						.unknown(Need.SCRIPT);
+			Link check = link(own, ELECTION, own.checkLine());
+			return blind ? check.broken("role", Line.NONE) : check.unknown(Need.SCRIPT);
 		}
 		Link link = link(own, ELECTION, own.tracked().get(0).weightLine());
 		if (own.onReplica().isEmpty()) {
@@ -160,26 +123,21 @@ record Vips(Setup setup, Members members, Databases databases) {
 		if (!url.hasPort()) {
 			return Stream.empty();
 		}
-		boolean api = url.port().equals("8008")
-				|| this.members.all().stream().anyMatch((one) -> one.api(vips).hasPort(url.port()));
+		boolean api = url.port().equals("8008") || isApi(url.port());
 		if (!api && !this.setup.isDirect() && script.tests() != Tests.LEADER) {
-			return this.setup.haproxy()
+			Link local = Link.of(lane, Program.HAPROXY, id, "", script.line());
+			return this.setup.wholeHaproxy()
 				.stream()
-				.filter((file) -> !file.fragment() && script.tests() == Tests.PROXY && url.isLoopback())
+				.filter((file) -> script.tests() == Tests.PROXY && url.isLoopback())
 				.max(Comparator.comparing((file) -> file.line().closeness(script.line())))
-				.map((file) -> file.proxies()
-					.stream()
-					.limit(Proxies.MOST)
-					.filter((proxy) -> !proxy.binds().isEmpty())
-					.map((proxy) -> new Listener(proxy.binds(), proxy.bindLine(), Need.HAPROXY)
-						.accept(Link.of(lane, Program.HAPROXY, id, "", script.line()), url)))
-				.map(Link::any)
+				.map((file) -> Link
+					.any(Proxies.listeners(file.proxies().stream()).map((one) -> one.accept(local, url))))
 				.stream();
 		}
 		if (!api && script.tests() != Tests.LEADER && script.tests() != Tests.ROLE_IN_JSON) {
 			return Stream.empty();
 		}
-		Optional<Member> host = this.members.at(Address.of(instance.block().get("unicast_src_ip").last()));
+		Optional<Member> host = this.members.at(Address.of(instance.source().last()));
 		Optional<Member> asked = this.members.at(url);
 		Link whole = Link.of(lane, Program.API, id, "", script.line());
 		if ((script.path() == RestPath.NOBODY && script.tests() == Tests.UNKNOWN)
@@ -194,14 +152,14 @@ record Vips(Setup setup, Members members, Databases databases) {
 			boolean inline = script.line() == tracked.command().line();
 			if (host.filter((own) -> own.address().isIp() && !own.isAt(url)).isPresent()
 					&& (inline || this.setup.scripts().size() >= instances.size())) {
-				return Stream.of(whole.broken("other-host", instance.block().get("unicast_src_ip").line()));
+				return Stream.of(whole.broken("other-host", instance.source().line()));
 			}
 			Optional<CheckScript> copy = instances.stream()
 				.filter(instance::isPeerOf)
 				.flatMap((peer) -> peer.tracked().stream().limit(Members.MOST).map(VrrpInstance.Tracked::script))
 				.filter((other) -> !other.line().equals(script.line()) && other.address().equals(url))
 				.findFirst();
-			if (copy.isPresent()) {
+			if (copy.isPresent() && host.filter((own) -> own.isAt(url)).isEmpty()) {
 				return Stream.of(whole.broken("other-host", copy.get().line()));
 			}
 		}
@@ -221,66 +179,57 @@ record Vips(Setup setup, Members members, Databases databases) {
 			.code()
 			.stream()
 			.limit(Proxies.MOST)
-			.filter((line) -> PEER_CHECK.matcher(line.text())
-				.results()
-				.anyMatch((url) -> this.members.all()
-					.stream()
-					.noneMatch((one) -> one.api(Set.of()).hasPort(url.group(1)))))
-			.limit(1)
-			.map((line) -> Link.of(Lane.HEALTH, Program.API, "vip-check-cannot-pass", "", line).unknown(Need.LINE));
+			.filter((line) -> PEER_CHECK.matcher(line.text()).results().anyMatch((url) -> !isApi(url.group(1))))
+			.map((line) -> Link.of(Lane.HEALTH, Program.API, "vip-check-cannot-pass", "", line)
+				.faulty(false, "port", Line.NONE));
+	}
+
+	private boolean isApi(String port) {
+		return this.members.all().stream().anyMatch((one) -> one.api(Set.of()).hasPort(port));
 	}
 
 	private Link unused(String vip, List<VrrpInstance> instances) {
 		Link link = Link.of(Lane.WRITE, Program.VIP, "address-conflict", vip, this.setup.vipLine(vip));
-		Stream<Line> members = this.members.at(Address.of(vip))
+		Optional<Directive> source = instances.stream()
+			.map(VrrpInstance::source)
+			.filter((one) -> one.last().equals(vip))
+			.findFirst();
+		return this.members.at(Address.of(vip))
 			.filter((member) -> this.members.all().size() > 1)
-			.stream()
-			.map((member) -> member.own().at("postgresql/connect_address").line());
-		Stream<Line> sources = instances.stream()
-			.map((instance) -> instance.block().get("unicast_src_ip"))
-			.filter((source) -> source.last().equals(vip))
-			.map(Directive::line);
-		return Stream.concat(members, sources).findFirst().map((other) -> link.broken("twice", other)).orElse(link);
+			.map((member) -> link.broken("twice", member.advertised()))
+			.orElse(source.map((one) -> link.broken("twice", one.line()).reversed()).orElse(link));
 	}
 
 	/** Keepalived can also hold addresses for other services, so one is enough. */
-	private List<Link> toProxies(List<String> vips) {
-		return this.setup.haproxy()
-			.stream()
-			.filter((file) -> !file.fragment())
-			.map((file) -> Link.any(file.writes()
-				.stream()
-				.limit(Proxies.MOST)
-				.map(Proxies::front)
-				.flatMap((front) -> vips.stream()
-					.map((vip) -> front.accept(
-							Link.of(Lane.WRITE, Program.HAPROXY, SERVICE, "", this.setup.vipLine(vip)),
-							new Address(vip, front.port()))))))
-			.toList();
+	private Link toProxy(HaproxyFile file, List<String> vips) {
+		Stream<Listener> fronts = Proxies.listeners(file.writes().stream().flatMap((one) -> one.frontends().stream()));
+		return Link.any(fronts.flatMap((front) -> vips.stream().map((vip) -> {
+			Link link = Link.of(Lane.WRITE, Program.HAPROXY, SERVICE, "", this.setup.vipLine(vip));
+			return front.accept(link, new Address(vip, front.port())).reversed();
+		})));
 	}
 
 	private List<Link> toMembers(List<String> vips, List<VrrpInstance> instances) {
 		// Without a check for the leader, the address might be meant for a proxy.
-		if (!instances.isEmpty()
-				&& instances.stream().noneMatch((one) -> one.tests(Tests.LEADER) || one.tests(Tests.ROLE_IN_JSON))) {
+		if (!instances.isEmpty() && instances.stream().noneMatch(VrrpInstance::followsLeader)) {
 			return List.of();
 		}
 		List<Link> links = new ArrayList<>();
+		List<Address> hosts = instances.stream().flatMap((one) -> one.hosts().stream()).distinct().toList();
 		for (Member member : this.members.all().stream().filter(Member::promotable).toList()) {
 			vips.stream()
 				.map((vip) -> this.databases.reachVip(
 						Link.of(Lane.WRITE, Program.POSTGRESQL, SERVICE, member.name(), this.setup.vipLine(vip)),
 						member, vip))
 				.min(Comparator.comparing((path) -> path.get(0).state()))
-				.ifPresent(links::addAll);
-			instances.stream()
-				.filter((one) -> one.block().has("unicast_src_ip") && one.hosts().size() > 1 && member.address().isIp()
-						&& one.hosts().stream().allMatch((host) -> host.isNeighbourOf(member.address())))
-				.findFirst()
-				.map((one) -> Link
-					.of(Lane.WRITE, Program.POSTGRESQL, SERVICE, member.name(), one.block().get("unicast_peer").line())
-					.faulty(false, "no-keepalived", member.own().at("postgresql/connect_address").line()))
-				.ifPresent(links::add);
+				.ifPresent((path) -> path
+					.forEach((link) -> links.add(link.check().equals(SERVICE) ? link.reversed() : link)));
+			if (hosts.size() > 1 && hosts.stream().allMatch(member.address()::isNeighbourOf)
+					&& instances.get(0).source().isPresent()) {
+				Line peers = instances.get(0).block().get("unicast_peer").line();
+				links.add(Link.of(Lane.WRITE, Program.POSTGRESQL, SERVICE, member.name(), peers)
+					.faulty(false, "no-keepalived", member.advertised()));
+			}
 		}
 		return links;
 	}

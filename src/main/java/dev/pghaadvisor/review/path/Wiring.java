@@ -26,7 +26,7 @@ import dev.pghaadvisor.review.path.Link.State;
  * @param losses the weakest link that writes then depend on, for each host
  * @param failover the weakest link that any failover depends on
  */
-public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, Link failover) {
+public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, Link failover, Blame blame) {
 
 	/** What is left without one host. */
 	public record Loss(String host, Set<Program> programs, Link weakest) {
@@ -52,15 +52,15 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 								? link.atWorst(State.UNKNOWN, Need.HIDDEN) : link.atWorst(worst, Need.LIST);
 		Startup startup = new Startup(setup);
 		List<Link> links = Stream
-			.of(startup.entries(), new Vips(setup, members, databases).links(), proxies.links(), databases.others(),
-					direct(setup, members, logins), new Replication(setup, members, logins).links(), dcs.links(),
-					new Backups(setup, members).links())
+			.of(startup.entries(), new Vips(setup, members, databases).links(), new VrrpPeers(setup).links(),
+					proxies.links(), databases.others(), direct(setup, members, logins),
+					new Replication(setup, members, logins).links(), dcs.links(), new Backups(setup, members).links())
 			.flatMap(List::stream)
 			.filter((link) -> link != Link.NONE)
 			.map(fair)
 			.collect(Collectors.toCollection(ArrayList::new));
 		List<Member> all = members.all();
-		List<Address> fronts = setup.isDirect() ? List.of() : proxies.sources();
+		List<Address> fronts = new ArrayList<>(setup.isDirect() ? List.of() : proxies.sources());
 		List<Loss> losses = new ArrayList<>();
 		List<Link> needed = new ArrayList<>();
 		Map<Member, Link> running = new IdentityHashMap<>();
@@ -88,10 +88,13 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 					.forEach(local::add);
 			}
 			Set<Program> programs = EnumSet.of(Program.POSTGRESQL);
-			Map.of(Program.DCS, dcs.isOn(lost), Program.HAPROXY,
-					fronts.stream().anyMatch(lost::isAt)
-							|| setup.haproxy().stream().anyMatch((file) -> lost.has(file.line())))
-				.forEach((program, runs) -> programs.addAll(runs ? Set.of(program) : Set.of()));
+			if (dcs.isOn(lost)) {
+				programs.add(Program.DCS);
+			}
+			if (fronts.stream().anyMatch(lost::isAt)
+					|| setup.haproxy().stream().anyMatch((file) -> lost.has(file.line()))) {
+				programs.add(Program.HAPROXY);
+			}
 			losses.add(new Loss(lost.name(), programs, weakest));
 			needed.add(weakest);
 		}
@@ -99,27 +102,29 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 		// A failover can do without one member, but then nothing is left in reserve.
 		Stream
 			.concat(links.stream()
-				.filter((link) -> (link.lane() == Lane.REPLICATION && (link.isFaulty() || link.isUnclear()))
-						|| link.check().equals(Link.REJECTED)),
+				.filter((link) -> (link.isFaulty() && link.lane() != Lane.READ && link.lane() != Lane.BACKUP)
+						|| (link.lane() == Lane.REPLICATION && link.isUnclear()) || link.check().equals(Link.REJECTED)),
 					all.stream().map(dcs::access).map(fair))
 			.forEach((link) -> needed.add(link.atWorst(State.DOUBTFUL, Need.LIST)));
 		if (setup.size() > Members.MOST
 				|| setup.haproxy().stream().anyMatch((file) -> file.writes().size() > Proxies.MOST)) {
 			needed.add(Link.NONE.unknown(Need.FEWER));
 		}
-		dcs.withoutOwnHosts().forEach((host, link) -> losses.add(new Loss(host, Set.of(Program.DCS), link)));
-		all.stream()
-			.flatMap((lost) -> Stream.concat(Stream.of(dcs.without(lost)),
-					all.stream()
-						.filter((other) -> other != lost)
-						.map((other) -> dcs.access(other, lost))
-						.filter(Link::isFaulty)))
-			.map(fair)
-			.forEach(links::add);
-		return new Wiring(all, links, losses,
-				Link.all(needed.stream()
-					.sorted(Comparator.comparing((Link link) -> !link.check().equals(Link.REJECTED))
-						.thenComparing((link) -> !link.isUnclear()))));
+		dcs.withoutOwnHosts().forEach((host, link) -> {
+			boolean proxy = fronts.removeIf((front) -> front.host().equals(host));
+			losses.add(new Loss(host, proxy ? Set.of(Program.DCS, Program.HAPROXY) : Set.of(Program.DCS), link));
+			needed.add(fair.apply(link));
+			links.add(fair.apply(link));
+		});
+		fronts.stream()
+			.filter((front) -> members.at(front).isEmpty())
+			.forEach((front) -> losses.add(new Loss(front.host(), Set.of(Program.HAPROXY),
+					(proxies.sources().size() > 1) ? Link.NONE : Link.NONE.unknown(Need.PEER_KEEPALIVED))));
+		all.forEach((lost) -> links.add(fair.apply(dcs.without(lost))));
+		needed.sort(Comparator.comparing((Link link) -> !link.check().equals(Link.REJECTED))
+			.thenComparing((link) -> !link.isUnclear()));
+		return new Wiring(all, links, losses, Link.all(needed.stream()),
+				new Blame(setup.companions().passages(), links));
 	}
 
 	/** Without an entry point, applications connect to each member themselves. */
@@ -138,8 +143,7 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 		Link successor = Link.any(all.stream()
 			.filter((next) -> next != lost)
 			.map((next) -> Link.all(Stream.concat(
-					Stream.of(election.candidacy(next, lost), running.getOrDefault(next, Link.NONE),
-							dcs.access(next, lost)),
+					Stream.of(election.candidacy(next, lost), running.getOrDefault(next, Link.NONE), dcs.access(next)),
 					links.stream()
 						.filter((link) -> lost.promotable() && link.lane() == Lane.REPLICATION
 								&& link.program() == Program.POSTGRESQL && link.to().equals(lost.name())
@@ -164,11 +168,6 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 
 	public List<Link> of(String check) {
 		return this.links.stream().filter((link) -> link.check().equals(check)).toList();
-	}
-
-	/** Returns whether the failure of one of the DCS's own hosts stops it. */
-	public boolean hasFragileDcs() {
-		return this.losses.stream().anyMatch((loss) -> !loss.isMember() && loss.weakest().isFaulty());
 	}
 
 	/**

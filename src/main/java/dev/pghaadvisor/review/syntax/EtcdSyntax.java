@@ -59,8 +59,10 @@ public final class EtcdSyntax {
 		Line line = value.line();
 		if (!GRAMMAR.hasKey("etcd", flag)) {
 			// etcd refuses an unknown flag, but ignores other unknown settings.
-			return (line.text().startsWith("--") || GRAMMAR.isTypo(flag))
-					? Optional.of(Flaw.unknown(line.with(line.text().split("[=: ]", 2)[0] + " …"))) : Optional.empty();
+			return Optional
+				.of(new Flaw(line.with(line.text().split("[=: ]", 2)[0] + " …"), GRAMMAR.isTypo(flag) ? "keyword" : "",
+						false))
+				.filter((flaw) -> line.text().startsWith("--") || !flaw.why().isEmpty());
 		}
 		// Compose takes unknown variables from the shell.
 		if (value.text().isEmpty() || (file.container().isPresent() && value.text().contains("$"))) {

@@ -1,8 +1,5 @@
 package dev.pghaadvisor.review.syntax;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -19,15 +16,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.review.paste.Line;
+import dev.pghaadvisor.review.paste.Resources;
 import dev.pghaadvisor.yaml.Nearest;
-
-import org.springframework.core.io.ClassPathResource;
 
 /**
  * The statements that the review understands, from a file in {@code review/grammar}. Each
  * line is a pattern for a whole statement in the {@code [sections]} above it. After "!",
- * it matches statements that the program is sure to refuse. {@code %NAME = pattern} adds
- * an alternative to a macro.
+ * it matches statements that the program is sure to refuse, and after "?", other
+ * mistakes. {@code %NAME = pattern} adds an alternative to a macro.
  */
 final class Grammar {
 
@@ -54,7 +50,10 @@ final class Grammar {
 			.replaceAll((name) -> Matcher
 				.quoteReplacement("(?:" + Objects.requireNonNull(macros.get(name.group()), name.group()) + ")"));
 		List<String> sections = List.of();
-		for (String line : (read("common") + read(program)).lines().filter((one) -> !one.matches("(#.*)?")).toList()) {
+		for (String line : (Resources.text("grammar/common.txt") + Resources.text("grammar/" + program + ".txt"))
+			.lines()
+			.filter((one) -> !one.matches("(#.*)?"))
+			.toList()) {
 			WORD.matcher(line).results().forEach((word) -> this.words.add(word.group()));
 			String[] macro = line.split(" = ", 2);
 			if (line.startsWith("[")) {
@@ -64,20 +63,10 @@ final class Grammar {
 				macros.merge(macro[0], expand.apply(macro[1]), (earlier, later) -> earlier + "|" + later);
 			}
 			else {
-				String mark = line.startsWith("! ") ? "! " : "";
+				String mark = line.matches("[!?] .*") ? line.substring(0, 2) : "";
 				sections.forEach((section) -> this.rules.computeIfAbsent(mark + section, (first) -> new ArrayList<>())
 					.add(expand.apply(line.substring(mark.length()))));
 			}
-		}
-	}
-
-	private static String read(String name) {
-		try {
-			return new ClassPathResource("review/grammar/" + name + ".txt", Grammar.class.getClassLoader())
-				.getContentAsString(StandardCharsets.UTF_8);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read the grammar " + name, ex);
 		}
 	}
 
@@ -101,8 +90,16 @@ final class Grammar {
 		if (readable && matcher(section, statement).matches()) {
 			return Optional.empty();
 		}
-		boolean refused = readable && !statement.matches(".*[<$].*") && matcher("! " + section, statement).matches();
-		return Optional.of(refused ? Flaw.refused(line) : Flaw.unknown(line));
+		if (!readable || statement.matches(".*[<$].*")) {
+			return Optional.of(Flaw.unknown(line));
+		}
+		if (matcher("! " + section, statement).matches()) {
+			return Optional.of(Flaw.refused(line));
+		}
+		if (isTypo(statement.split(" ", 2)[0])) {
+			return Optional.of(new Flaw(line, "keyword", false));
+		}
+		return Optional.of(new Flaw(line, matcher("? " + section, statement).matches() ? "value" : "", false));
 	}
 
 	boolean knows(String word) {

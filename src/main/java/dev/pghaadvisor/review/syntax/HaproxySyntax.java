@@ -5,12 +5,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Directive;
 import dev.pghaadvisor.review.config.HaproxyFile;
 import dev.pghaadvisor.review.config.Proxy;
+import dev.pghaadvisor.review.paste.Line;
 
 /**
  * Judges the sections that a write passes. Elsewhere, only typos and certain faults
@@ -39,16 +41,16 @@ public final class HaproxySyntax {
 			.stream()
 			.map(Proxy::header)
 			.filter((header) -> !headers.add(header.word(0) + " " + header.word(1)))
-			.map((header) -> Flaw.unknown(header.line()));
-		return Stream
-			.concat(file.dangling()
-				.stream()
-				.filter((line) -> !file.fragment())
-				.limit(MOST)
-				.map((line) -> new Flaw(line, "no-section", true)),
-					Stream.concat(Stream.concat(lines, twice), writes.stream().flatMap((proxy) -> servers(file, proxy)))
-						.limit(MOST)
-						.map(GRAMMAR::quoted))
+			.map((header) -> new Flaw(header.line(), header.line().isFromFile() ? "name" : "", false));
+		Stream<Flaw> dangling = file.dangling()
+			.stream()
+			.filter((line) -> !file.fragment())
+			.map((line) -> new Flaw(line, "no-section", true));
+		Stream<Flaw> servers = writes.stream().flatMap((proxy) -> servers(file, proxy));
+		// A misspelt heading also leaves references dangling, so it comes first.
+		return Stream.of(lines, dangling, twice, servers)
+			.flatMap((some) -> some.limit(MOST))
+			.map(GRAMMAR::quoted)
 			.toList();
 	}
 
@@ -64,20 +66,33 @@ public final class HaproxySyntax {
 	}
 
 	private static Optional<Flaw> judge(Proxy section, Directive statement, boolean onPath, HaproxyFile file) {
-		if (statement.hasOpenQuote()
-				|| (section == file.global() && !file.fragment()
-						&& !section.statements().get(0).word(0).equals("global"))
-				|| (statement == section.header() && statement.words().contains("from") && !section.hasDefaults())) {
-			return Optional.of(Flaw.unknown(statement.line()));
+		Line line = statement.line();
+		if (statement.hasOpenQuote("#")) {
+			return Optional.of(new Flaw(line, "quote", true));
 		}
-		return GRAMMAR
-			.judge((section == file.global()) ? "global" : section.header().word(0),
-					String.join(" ", statement.words()), statement.line())
-			.filter((flaw) -> onPath || flaw.certain() || keywords(statement).anyMatch(GRAMMAR::isTypo));
+		Optional<Flaw> flaw = GRAMMAR.judge((section == file.global()) ? "global" : section.header().word(0),
+				String.join(" ", statement.words()), line);
+		if (flaw.isPresent() && keywords(statement).anyMatch(GRAMMAR::isTypo)) {
+			return Optional.of(new Flaw(line, "keyword", line.isFromFile()));
+		}
+		if ((section == file.global() && !file.fragment() && !section.statements().get(0).word(0).equals("global"))
+				|| (statement == section.header() && statement.words().contains("from")
+						&& section.defaults() == null)) {
+			return Optional.of(Flaw.unknown(line));
+		}
+		return flaw.filter((one) -> onPath || one.certain());
 	}
 
+	/** The words that aren't names or values of the user's choice. */
 	private static Stream<String> keywords(Directive statement) {
-		return statement.words().stream().limit(statement.word(0).matches("option|timeout|stats|http-check") ? 2 : 1);
+		String first = statement.word(0);
+		if (first.equals("server") || first.equals("default-server")) {
+			return IntStream.range(first.equals("server") ? 3 : 1, statement.words().size())
+				.filter((place) -> !statement.word(place - 1)
+					.matches(".*(file|host|sni|name)|crt|track|addr|resolvers|cookie"))
+				.mapToObj(statement::word);
+		}
+		return statement.words().stream().limit(first.matches("option|timeout|stats|http-check") ? 2 : 1);
 	}
 
 	/**
@@ -85,20 +100,23 @@ public final class HaproxySyntax {
 	 * nothing.
 	 */
 	private static Stream<Flaw> servers(HaproxyFile file, Proxy proxy) {
+		if (proxy.frontends().equals(List.of(proxy)) && proxy.binds().isEmpty() && proxy.bindLine().isFromFile()
+				&& !file.fragment()) {
+			return Stream.of(new Flaw(proxy.header().line(), "no-bind", false));
+		}
 		Set<String> names = new HashSet<>();
-		Set<String> checked = file.toLeader(MOST)
-			.stream()
-			.flatMap(
-					(other) -> other.servers().stream().limit(MOST).map((server) -> other.name() + "/" + server.name()))
-			.collect(Collectors.toSet());
-		return proxy.servers()
-			.stream()
-			.limit(MOST)
-			.filter((server) -> !names.add(server.name()) || (server
-				.has("track") && !checked.contains(server.option("track").last())) || (proxy.checksWithTls(server)
-						&& !server.has("ca-file")
-						&& !server.option("verify").or(file.global().get("ssl-server-verify")).last().equals("none")))
-			.map((server) -> Flaw.unknown(server.line()));
+		return proxy.servers().stream().limit(MOST).mapMulti((server, flaws) -> {
+			if (!names.add(server.name())) {
+				flaws.accept(new Flaw(server.line(), "name", !Address.isPlaceholder(server.name())));
+			}
+			else if (server.has("track") && file.tracked(server).isEmpty()) {
+				flaws.accept(new Flaw(server.line(), file.fragment() ? "" : "no-section", false));
+			}
+			else if (proxy.checksWithTls(server) && !server.has("ca-file")
+					&& !server.option("verify").or(file.global().get("ssl-server-verify")).last().equals("none")) {
+				flaws.accept(new Flaw(server.option("check-ssl").line().or(server.line()), "no-ca", false));
+			}
+		});
 	}
 
 }

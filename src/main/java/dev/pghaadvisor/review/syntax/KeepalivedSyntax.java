@@ -29,13 +29,17 @@ public final class KeepalivedSyntax {
 		if (root.children().size() > Grammar.LONGEST) {
 			return List.of(Flaw.unknown(root.children().get(Grammar.LONGEST).directive().line().keyOnly()));
 		}
+		if (root.has(Block.UNPAIRED)) {
+			return List.of(GRAMMAR.quoted(new Flaw(root.get(Block.UNPAIRED).line(), "brace", true)));
+		}
 		for (Block block : root.children()) {
 			judge("top", block,
 					block == own || tracked.contains(block.name()) || block.directive().word(0).equals("global_defs"),
 					flaws);
 		}
 		if (!instance.fragment()) {
-			instance.undefined().forEach((line) -> flaws.add(Flaw.unknown(line)));
+			instance.undefined()
+				.forEach((line) -> flaws.add(new Flaw(line, root.has("include") ? "" : "no-section", false)));
 			if (!own.has("virtual_router_id") || own.items("virtual_ipaddress").isEmpty()
 					|| !(own.has("interface") || own.has("unicast_peer"))) {
 				flaws.add(new Flaw(own.directive().line(), "vrrp-incomplete", false));
@@ -59,11 +63,14 @@ public final class KeepalivedSyntax {
 		if (flaw.isPresent() || !onPath) {
 			return;
 		}
-		if (statement.hasOpenQuote() || (statement.word(0).equals("vrrp_script") && !block.has("script"))) {
-			flaws.add(Flaw.unknown(statement.line()));
+		if (statement.hasOpenQuote("#|\\s!")) {
+			flaws.add(new Flaw(statement.line(), "quote", false));
 		}
 		if (!section.startsWith("track_") && !GRAMMAR.rules(statement.word(0)).isEmpty()) {
 			block.children().forEach((child) -> judge(statement.word(0), child, true, flaws));
+		}
+		if (statement.word(0).equals("vrrp_script") && !block.has("script")) {
+			flaws.add(new Flaw(statement.line(), "no-script", false));
 		}
 	}
 

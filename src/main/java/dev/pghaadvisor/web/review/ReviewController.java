@@ -22,6 +22,7 @@ import dev.pghaadvisor.review.check.ConfigChecks;
 import dev.pghaadvisor.review.check.SamplePasswords;
 import dev.pghaadvisor.review.config.Versions;
 import dev.pghaadvisor.review.paste.Collected;
+import dev.pghaadvisor.review.paste.Resources;
 import dev.pghaadvisor.review.paste.UnreadableInputException;
 import dev.pghaadvisor.review.paste.Upload;
 import dev.pghaadvisor.web.input.GivenAnswers;
@@ -29,7 +30,8 @@ import dev.pghaadvisor.yaml.FileText;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.core.io.ClassPathResource;
+import org.springframework.http.CacheControl;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -81,8 +83,8 @@ class ReviewController {
 	}
 
 	@GetMapping("/review/example")
-	String example(Model model) throws IOException {
-		String paste = new ClassPathResource("review/example.txt").getContentAsString(StandardCharsets.UTF_8);
+	String example(Model model) {
+		String paste = Resources.text("example.txt");
 		model.addAttribute("paste", paste);
 		return result(Review.of(this.advisor, List.of(new Upload("", paste)), new Versions(Map.of()), Set.of()), model);
 	}
@@ -97,6 +99,9 @@ class ReviewController {
 			versions.put(program, typed.substring(0, Math.min(typed.length(), LONGEST_VERSION)));
 		}
 		model.addAttribute("versions", versions);
+		// The result holds no secret, so Back can show it without sending the files
+		// again.
+		response.setHeader(HttpHeaders.CACHE_CONTROL, CacheControl.noCache().cachePrivate().getHeaderValue());
 		try {
 			return result(Review.of(this.advisor, uploads(fields.getOrDefault("paste", ""), files),
 					new Versions(versions), Set.of()), model);
@@ -124,7 +129,7 @@ class ReviewController {
 
 	private static String result(Review review, Model model) {
 		model.addAttribute("review", review);
-		Map<String, String> carried = new LinkedHashMap<>(review.answers());
+		Map<String, String> carried = new LinkedHashMap<>();
 		carried.put(Derive.KEY, Derive.ALL.id());
 		carried.put(FactsCode.PARAMETER, FactsCode.write(review.existing()));
 		model.addAttribute("wizardLink", GivenAnswers.link("/advisor", carried));

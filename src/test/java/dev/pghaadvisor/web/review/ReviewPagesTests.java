@@ -86,7 +86,7 @@ class ReviewPagesTests {
 			.bodyJson()
 			.isLenientlyEqualTo("{design: 'full', forecast: {unbounded: false, synchronous: false}}");
 		assertThat(result).bodyJson()
-			.extractingPath("$.findings[0]")
+			.extractingPath("$.findings[1]")
 			.asMap()
 			.containsAllEntriesOf(
 					Map.of("check", "etcd3-lock-bug", "severity", "data-loss", "file", "all.txt", "line", 4));
@@ -100,7 +100,7 @@ class ReviewPagesTests {
 	@Test
 	void theWizardKeepsTheReviewedCluster() {
 		String reviewed = FactsCode.PARAMETER + "=" + FactsCode.write(Reviews.of(PASTE).existing());
-		assertThat(this.mvc.get().uri("/review/example")).bodyText().contains(reviewed);
+		assertThat(this.mvc.get().uri("/review/example")).bodyText().contains(reviewed).doesNotContain("rpo=");
 		for (String page : List.of("/advisor", "/advice")) {
 			assertThat(this.mvc.get().uri(page + "?derive=all&rpo=zero&" + reviewed)).hasStatusOk()
 				.bodyText()

@@ -2,12 +2,18 @@ package dev.pghaadvisor.review.check;
 
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
+import dev.pghaadvisor.review.config.EtcdFile;
 import dev.pghaadvisor.review.config.HbaLine;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
@@ -15,10 +21,11 @@ import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Shared;
 import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.review.paste.YamlKeys;
-import dev.pghaadvisor.yaml.Nearest;
+import dev.pghaadvisor.review.path.Link;
+import dev.pghaadvisor.review.path.Link.Program;
 
-/** Finds settings that Patroni doesn't read. */
-final class PlacementChecks {
+/** Finds settings that a program rejects or doesn't read. */
+final class SettingChecks {
 
 	private static final String PARAMETERS = "postgresql/parameters/";
 
@@ -28,20 +35,17 @@ final class PlacementChecks {
 	 */
 	private static final Map<String, String> DEFAULTS = defaults();
 
+	/** Patroni ignores lower values. */
+	private static final Map<String, Integer> MINIMUMS = new TreeMap<>(Map.of("max_connections", 25, "max_wal_senders",
+			3, "max_replication_slots", 4, "max_worker_processes", 2, "max_locks_per_transaction", 32));
+
 	private static final Map<String, String> SYNONYMS = Map.of("on", "1", "true", "1", "yes", "1", "off", "0", "false",
 			"0", "no", "0", "hot_standby", "replica");
+	static final Map<String, BiConsumer<Setup, Verdict>> ALL = Map.of("yaml-invalid", SettingChecks::invalid,
+			"setting-misplaced", SettingChecks::misplaced, "setting-ignored-locally", SettingChecks::ignoredLocally,
+			"bootstrap-differs-from-live", SettingChecks::differsFromLive, "config-rejected", SettingChecks::rejected);
 
-	static final List<ConfigCheck> ALL = List.of(
-			new ConfigCheck("yaml-invalid", Severity.OUTAGE, Impact.DOUBT, Remedy.IN_PLACE,
-					ConfigCheck.PATRONI + "patroni/config.py", PlacementChecks::invalid),
-			new ConfigCheck("setting-misplaced", Severity.HYGIENE, Impact.WEAK_DEFAULT, Remedy.IN_PLACE,
-					ConfigCheck.PATRONI + "docs/patroni_configuration.rst", PlacementChecks::misplaced),
-			new ConfigCheck("setting-ignored-locally", Severity.HYGIENE, Impact.WEAK_DEFAULT, Remedy.SHARED,
-					ConfigCheck.PATRONI + "docs/patroni_configuration.rst", PlacementChecks::ignoredLocally),
-			new ConfigCheck("bootstrap-differs-from-live", Severity.HYGIENE, Impact.WEAK_DEFAULT, Remedy.SHARED,
-					ConfigCheck.PATRONI + "docs/yaml_configuration.rst", PlacementChecks::differsFromLive));
-
-	private PlacementChecks() {
+	private SettingChecks() {
 	}
 
 	private static void invalid(Setup setup, Verdict verdict) {
@@ -50,8 +54,7 @@ final class PlacementChecks {
 		Impact impact = (files > 1 && Math.max(setup.size() - files, setup.patroni().size()) < 2) ? Impact.NO_WRITES
 				: Impact.DOUBT;
 		setup.broken()
-			.forEach((line) -> verdict.found(Severity.OUTAGE, impact, line,
-					line.text().contains(" …") ? "<setting>: <value>" : ""));
+			.forEach((line) -> verdict.found(impact, line, line.text().contains(" …") ? "<setting>: <value>" : ""));
 		verdict.given(!setup.patroni().isEmpty() || setup.shared().live(), Need.PATRONI);
 		Stream.concat(Stream.of(setup.shared().root()), setup.patroni().stream().map(PatroniFile::root))
 			.map((root) -> root.at("postgresql/parameters"))
@@ -81,20 +84,7 @@ final class PlacementChecks {
 			file.at("postgresql/authentication")
 				.map()
 				.values()
-				.forEach((login) -> login.map()
-					.forEach((key, entry) -> Stream.of("username", "password")
-						.filter((meant) -> !meant.equals(key) && Nearest.distance(key, meant) <= 2)
-						.forEach((meant) -> Absence.AVAILABILITY.report(verdict, entry.line().keyOnly(),
-								meant + ": …"))));
-			// Shifted indentation can move the parameters into the login before them.
-			file.at("postgresql/authentication")
-				.map()
-				.values()
-				.stream()
-				.map((login) -> login.at("parameters"))
-				.filter(Entry::isPresent)
-				.forEach((entry) -> Absence.of("parameters", entry)
-					.report(verdict, entry.line().keyOnly(), Level.POSTGRESQL.write("parameters:")));
+				.forEach((login) -> misplacedIn(login, Level.LOGIN, (key, entry) -> false, verdict));
 		}
 	}
 
@@ -125,7 +115,8 @@ final class PlacementChecks {
 
 	private static void misplacedIn(Entry section, Level level, BiPredicate<String, Entry> works, Verdict verdict) {
 		section.map().forEach((key, entry) -> {
-			Optional<Level> right = Level.of(key);
+			// Shifted indentation can move the parameters into the login before them.
+			Optional<Level> right = Level.of(key).filter((other) -> level != Level.LOGIN || key.equals("parameters"));
 			// Maps can be methods for creating a replica, and tags can be the user's own.
 			boolean own = right.filter((other) -> other != Level.PARAMETERS).isEmpty() && level != Level.TOP
 					&& level != Level.SHARED && !entry.map().isEmpty()
@@ -140,7 +131,6 @@ final class PlacementChecks {
 				String corrected = meant.equals("users")
 						? "# Patroni 4 creates no users. Create them in a script:\nbootstrap:\n  post_bootstrap: <script>"
 						: right.orElse(level).write(meant + ": " + (right.isPresent() ? value(entry) : "…"));
-
 				(works.test(meant, entry) ? Absence.LITTLE : Absence.of(meant, entry)).report(verdict,
 						right.isPresent() ? plain(entry) : entry.line().keyOnly(), corrected);
 			}
@@ -231,6 +221,68 @@ final class PlacementChecks {
 			.map((pair) -> pair.replaceFirst("^/", PARAMETERS).split("="))
 			.forEach((pair) -> all.put(pair[0], pair[1]));
 		return all;
+	}
+
+	private static void rejected(Setup setup, Verdict verdict) {
+		verdict.given(setup.shared().whole(), Need.SHOW_CONFIG);
+		setup.companions().damaged().forEach(verdict::found);
+		verdict.follow((link) -> corrected(setup, link));
+		setup.containers()
+			.stream()
+			.map((service) -> service.definition().at("container_name"))
+			.filter((name) -> !Address.isPlaceholder(name.text()) && !name.text().matches("/?[\\w.-]*"))
+			.forEach((name) -> verdict.found(name.line().keyOnly(), "container_name: <only letters, digits and _.->"));
+		MINIMUMS.forEach((name, least) -> {
+			Entry value = setup.shared().at("postgresql/parameters/" + name);
+			if (value.number(least) < least) {
+				verdict.found(Severity.HYGIENE, value.line(),
+						"patronictl edit-config -p '" + name + "=<at least " + least + ">'");
+			}
+		});
+		Entry level = setup.shared().at("postgresql/parameters/wal_level");
+		if (level.word().equals("minimal")) {
+			verdict.found(Severity.HYGIENE, level.line(), "patronictl edit-config -p wal_level=replica");
+		}
+		boolean peerPort = setup.etcd()
+			.stream()
+			.noneMatch((file) -> file.at("listen-client-urls").text().contains(":2380"));
+		for (PatroniFile file : setup.patroni()) {
+			Entry endpoints = file.etcdEndpoints();
+			List<Address> all = endpoints.addresses();
+			if ((all.size() > 1 && endpoints != file.etcd().at("hosts"))
+					|| (peerPort && !all.isEmpty() && all.stream().allMatch((one) -> one.port().equals("2380")))) {
+				verdict.found(endpoints.line(), "hosts: <first member>:2379,<second member>:2379,<third member>:2379");
+			}
+		}
+	}
+
+	private static String corrected(Setup setup, Link link) {
+		String line = link.caller().shown();
+		String corrected = switch (link.why()) {
+			case "mask" -> line.replaceFirst("(\\s[\\d.]{7,})(?=\\s)", "$1/32")
+				.replaceFirst("(\\s\\w*:\\w*:[\\w:]*)(?=\\s)", "$1/128");
+			case "listen-url" -> line.replaceAll("://(?!localhost)[a-zA-Z][\\w.-]*", "://<this host's IP address>");
+			case "timers" -> setup.etcd()
+				.stream()
+				.filter((file) -> file.settings().line().file().equals(link.caller().file()))
+				.findFirst()
+				.map(SettingChecks::timers)
+				.orElse("");
+			default -> (link.program() == Program.POSTGRESQL)
+					? Pattern.compile("(?i)(?<=\\d) ?([kmgt])i?b?\\b")
+						.matcher(line)
+						.replaceFirst((unit) -> line.matches(".*(mem|buffers|size).*")
+								? unit.group(1).toUpperCase(Locale.ROOT).replace('K', 'k') + "B" : unit.group())
+					: line.replaceFirst("on-marked-down \\S+", "on-marked-down shutdown-sessions");
+		};
+		return (corrected.equals(line) || line.contains("…")) ? "" : corrected;
+	}
+
+	/** Keeps the election timeout if it can, because that decides the outage. */
+	private static String timers(EtcdFile file) {
+		long election = Math.max(1000, Math.min(50_000, file.at("election-timeout").number(1000)));
+		return EtcdChecks.write(file, "heartbeat-interval", String.valueOf(election / 10)) + "\n"
+				+ EtcdChecks.write(file, "election-timeout", String.valueOf(election));
 	}
 
 }

@@ -7,13 +7,16 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.PatroniFile;
+import dev.pghaadvisor.review.config.PgBouncerFile;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.paste.Line;
 
-/** Judges the settings that a member needs to start and to take part in an election. */
-public final class PatroniSyntax {
+/** Judges the keys and values that Patroni and PgBouncer need for a failover. */
+public final class SettingSyntax {
 
-	private static final Grammar GRAMMAR = new Grammar("patroni");
+	private static final Grammar PATRONI = new Grammar("patroni");
+
+	private static final Grammar PGBOUNCER = new Grammar("pgbouncer");
 
 	private static final List<String> SECTIONS = List.of("tags", "restapi", "postgresql", "etcd", "etcd3",
 			"postgresql/authentication/replication", "postgresql/authentication/superuser");
@@ -22,14 +25,17 @@ public final class PatroniSyntax {
 			"zookeeper", "listen", "connect_address", "data_dir", "authentication", "replication", "superuser",
 			"hosts");
 
-	private PatroniSyntax() {
+	private SettingSyntax() {
 	}
 
 	public static List<Flaw> flaws(Setup setup, PatroniFile file) {
 		List<Flaw> flaws = new ArrayList<>();
-		values("shared", setup.shared().root(), flaws);
-		values("shared", setup.shared().live() ? Entry.ABSENT : file.at("bootstrap/dcs"), flaws);
-		SECTIONS.forEach((section) -> values(section, file.at(section), flaws));
+		values(PATRONI, "shared", setup.shared().root(), flaws);
+		values(PATRONI, "shared", setup.shared().live() ? Entry.ABSENT : file.at("bootstrap/dcs"), flaws);
+		SECTIONS.forEach((section) -> values(PATRONI, section, file.at(section), flaws));
+		if (file.isPromotable() && file.at("tags/failover_priority").number(1) < 1) {
+			flaws.add(new Flaw(file.at("tags/failover_priority").line(), "overruled", false));
+		}
 		// In braces, more settings can follow a secret.
 		Stream
 			.of(file.etcd(), file.at("restapi"), file.at("postgresql"), file.at("postgresql/authentication"),
@@ -43,7 +49,7 @@ public final class PatroniSyntax {
 			section.map().forEach((key, value) -> {
 				if (!Set.of("etcd", "host").contains(key) && NEEDED.stream()
 					.anyMatch((meant) -> Grammar.isTypo(key, meant) && !section.at(meant).isSet())) {
-					flaws.add(Flaw.unknown(value.line().with(key + ": …")));
+					flaws.add(new Flaw(value.line().with(key + ": …"), "keyword", false));
 				}
 			});
 		}
@@ -51,12 +57,29 @@ public final class PatroniSyntax {
 	}
 
 	/** An entry point or an installer can fill in variables. */
-	private static void values(String section, Entry settings, List<Flaw> flaws) {
+	private static void values(Grammar grammar, String section, Entry settings, List<Flaw> flaws) {
 		settings.map().forEach((key, value) -> {
-			if (GRAMMAR.hasKey(section, key) && !value.text().isEmpty() && !value.text().contains("$")) {
-				GRAMMAR.judge(section, key + " " + value.text(), value.line()).ifPresent(flaws::add);
+			boolean known = grammar.hasKey(section, key) || (grammar == PGBOUNCER && grammar.isTypo(key));
+			if (known && !value.text().isEmpty() && !value.text().contains("$")) {
+				grammar.judge(section, key + " " + value.text(), value.line()).ifPresent(flaws::add);
 			}
 		});
+	}
+
+	public static List<Flaw> flaws(PgBouncerFile file) {
+		List<Flaw> flaws = new ArrayList<>();
+		values(PGBOUNCER, "pgbouncer", file.settings(), flaws);
+		file.databases().forEach((name, database) -> {
+			database.map()
+				.forEach((key, value) -> PGBOUNCER
+					.judge("databases", key + " " + value.text(), database.line().keyOnly())
+					.ifPresent(flaws::add));
+			if (database.line().isCut() && !PgBouncerFile.isForReads(name)
+					&& !(database.at("host").isSet() && database.at("port").isSet())) {
+				flaws.add(Flaw.unknown(database.line()));
+			}
+		});
+		return flaws;
 	}
 
 }

@@ -68,8 +68,5 @@
     }).join('\n');
   }
 
-  // The field keeps what was typed. Only the request changes.
-  form.addEventListener('formdata', ({ formData }) => formData.set('paste', mask(form.elements.paste.value)));
   form.mask = mask;
-  document.getElementById('masked').hidden = false;
 })();

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.FilePayload;
 import dev.pghaadvisor.review.Reviews;
 import dev.pghaadvisor.support.Exhaustive;
@@ -65,6 +66,49 @@ class ReviewIT extends BrowserTest {
 	}
 
 	@Test
+	void theFilesStayUntilTheyAreReplacedOrRemoved() {
+		Page page = open(dark(phone()));
+		page.navigate("/review");
+		String member = "scope: a\nname: db#\nrestapi:\n  connect_address: 10.4.0.#:8008\n  password: " + SECRET + "\n";
+		String proxy = "listen writes\nbind :5000\noption httpchk GET /replica\nserver db1 10.4.0.1:5432 check port 8008\nserver db2 10.4.0.2:5432 check port 8008\n";
+		choose(page, "patroni.yml", member.replace("#", "1"));
+		choose(page, "patroni.yml", member.replace("#", "2"));
+		choose(page, "haproxy.cfg", proxy);
+		choose(page, "all.zip", "PK\3\4");
+		page.getByText("Review the files").click();
+		page.getByText("all.zip is an archive").waitFor();
+		page.locator(".risks summary").getByText("HAProxy sends writes to replicas").click();
+		page.getByText("haproxy-role-blind").click();
+		page.getByText("This is reported").waitFor();
+		page.goBack();
+		page.getByText("Only replicas pass that check.").last().waitFor();
+		picture(page, "review-wrong-line");
+		page.getByText("Deutsch").click();
+		page.getByText("Nur Replikate bestehen diese Prüfung.").first().waitFor();
+		page.getByText("English").click();
+		Page wizard = page.waitForPopup(() -> page.getByText("Does this design fit your needs?").click());
+		assertThat(wizard.url()).contains("/advisor?");
+		page.getByText("Add or change files").click();
+		choose(page, "haproxy.cfg", proxy.replace("/replica", "/primary"));
+		choose(page, "patroni.yml", member.replace("#", "2") + "  listen: 0.0.0.0:8008\n");
+		page.getByLabel("Remove: all.zip").click();
+		PlaywrightAssertions.assertThat(page.locator("#kept li"))
+			.containsText(new String[] { "db1", "db2, 10.4.0.2 (replaces", "haproxy.cfg (replaces" });
+		picture(page, "review-kept-files");
+		page.getByText("Review the files").click();
+		PlaywrightAssertions.assertThat(page.locator("main")).not().containsText("haproxy-role-blind");
+		assertThat(page.locator("#kept li").count()).isEqualTo(3);
+		assertThat(page.evaluate("() => sessionStorage.length + localStorage.length + typeof history.state"))
+			.isEqualTo("0number");
+	}
+
+	private static void choose(Page page, String name, String text) {
+		page.locator("#files")
+			.setInputFiles(new FilePayload(name, "text/plain", text.getBytes(StandardCharsets.UTF_8)));
+		PlaywrightAssertions.assertThat(page.locator("#files")).hasValue("");
+	}
+
+	@Test
 	void worksWithoutJavaScriptAndDownloadsTheReview() throws IOException {
 		Page page = open(desktop().setJavaScriptEnabled(false));
 		page.navigate("/review");
@@ -75,6 +119,9 @@ class ReviewIT extends BrowserTest {
 			.contains("The full design", "weight 2")
 			.doesNotContain(SECRET);
 		assertThat(page.content()).doesNotContain(SECRET);
+		page.navigate("/review/checks/failsafe-off");
+		page.goBack();
+		assertThat(page.locator("#verdict").textContent()).contains("The full design");
 	}
 
 }

@@ -24,6 +24,7 @@ import dev.pghaadvisor.review.config.Topic;
 import dev.pghaadvisor.review.config.VrrpInstance;
 import dev.pghaadvisor.review.path.Link;
 import dev.pghaadvisor.review.path.Link.State;
+import dev.pghaadvisor.review.path.Member;
 import dev.pghaadvisor.review.path.Wiring;
 import dev.pghaadvisor.text.Message;
 
@@ -162,11 +163,16 @@ record FailoverAnswer(Assessment cluster) {
 		if (lost.unbounded()) {
 			return answer(Reply.UNKNOWN, "missing", Need.LIST.what());
 		}
+		List<String> alike = wiring.members()
+			.stream()
+			.filter((one) -> one.file() != one.own())
+			.map(Member::name)
+			.toList();
 		Answer yes = answer(Reply.YES,
 				setup.shared().isStandbyCluster() ? "standby" : !setup.containers().isEmpty() ? "container" : "resumes",
 				Math.round(lost.expected()))
 			.provided("majority", this.cluster.dcs());
-		return yes.providedIf(!wiring.assumed().isEmpty(), "alike", String.join(", ", wiring.assumed()))
+		return yes.providedIf(!alike.isEmpty(), "alike", String.join(", ", alike))
 			.providedIf(setup.list().isEmpty() || setup.shared().at("check_timeline").isOn(), "replica")
 			.providedIf(anyMember((file) -> file.at("watchdog/mode").word().startsWith("require"))
 					&& setup.companions().state("watchdog").size() < wiring.members().size(), "watchdog")

@@ -12,11 +12,18 @@ import dev.pghaadvisor.text.Message;
 enum Headline {
 
 	NO_FAILOVER("no-failover", Question.FAILOVER, Reply.NO, ""),
+
 	DOUBTFUL_FAILOVER("doubtful-failover", Question.FAILOVER, Reply.UNKNOWN, "doubt"),
+
 	/** Asynchronous replication is a choice, so only a finding counts. */
-	LOSS("loss", Question.COMMIT_LOSS, Reply.YES, "finding"), STRANGER("stranger", Question.STRANGER, Reply.YES, ""),
+	LOSS("loss", Question.COMMIT_LOSS, Reply.YES, "finding"),
+
+	STRANGER("stranger", Question.STRANGER, Reply.YES, ""),
+
 	NO_RESTORE("no-restore", Question.RESTORE, Reply.NO, ""),
+
 	UNKNOWN_FAILOVER("unknown-failover", Question.FAILOVER, Reply.UNKNOWN, "missing"),
+
 	FAILOVER("failover", Question.FAILOVER, Reply.YES, "");
 
 	private final String key;

@@ -28,6 +28,7 @@ record Layout(List<Set<Role>> hosts, Optional<Proxy> proxy, Optional<VrrpInstanc
 
 	private static final Map<Program, Role> ROLES = Map.of(Program.POSTGRESQL, Role.POSTGRESQL, Program.DCS, Role.ETCD,
 			Program.HAPROXY, Role.HAPROXY);
+
 	static Layout of(Setup setup, Wiring wiring) {
 		Optional<Proxy> proxy = setup.writes().stream().findFirst().filter((one) -> !setup.isPoolerTier(one));
 		Optional<VrrpInstance> vip = setup.writeVips().stream().findFirst();

@@ -82,6 +82,7 @@ public record Prediction(@Nullable ClusterFacts facts, long maximumLag, List<Bas
 		if (basis.stream().anyMatch((one) -> one.origin() == Basis.Origin.UNKNOWN)) {
 			return new Prediction(null, shared.maximumLag(), basis);
 		}
+
 		boolean v2 = setup.patroni().stream().anyMatch((file) -> file.at("etcd").isSet());
 		Shape shape = shape(layout.nodes((setup.size() > 0) ? 2 : 3), layout.vip().isPresent(), v2,
 				setup.members().stream().anyMatch((member) -> !member.promotable()));

@@ -12,11 +12,15 @@ enum Absence {
 
 	/** A callback usually moves the address that applications use. */
 	WRITES(Severity.OUTAGE, Impact.DOUBT, "callbacks|on_role_change|listen|data_dir|authentication"),
+
 	DATA(Severity.DATA_LOSS, Impact.INTENT,
 			"synchronous_(mode(_strict)?|node_count|commit|standby_names)|archive_(mode|command)|watchdog|pre_promote|check_timeline|maximum_lag_on_failover|standby_cluster"),
+
 	AVAILABILITY(Severity.OUTAGE, Impact.INTENT,
 			"use_pg_rewind|use_slots|slots|failsafe_mode|ttl|loop_wait|retry_timeout|(primary|master)_st(art|op)_timeout|nofailover|nosync|failover_priority|connect_address|pg_hba|max_connections|max_slot_wal_keep_size|username|password|dcs"),
+
 	PROTECTION(Severity.SECURITY, Impact.INTENT, "ssl|password_encryption|allowlist|verify_client|certfile"),
+
 	LITTLE(Severity.HYGIENE, Impact.WEAK_DEFAULT, ".*");
 
 	private final Severity severity;

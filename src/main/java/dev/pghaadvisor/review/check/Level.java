@@ -12,21 +12,30 @@ import dev.pghaadvisor.yaml.Nearest;
 enum Level {
 
 	SHARED("", String.join(" ", YamlKeys.SHARED.keys()) + " postgresql"),
+
 	TOP("", String.join(" ", YamlKeys.LOCAL.keys()) + " name postgresql"),
+
 	POSTGRESQL("postgresql:",
 			"listen connect_address proxy_address data_dir config_dir bin_dir bin_name pgpass authentication callbacks "
 					+ "create_replica_methods create_replica_method custom_conf parameters pg_hba pg_ident recovery_conf "
 					+ "pg_ctl_timeout use_pg_rewind use_slots use_unix_socket use_unix_socket_repl rewind basebackup "
 					+ "remove_data_directory_on_rewind_failure remove_data_directory_on_diverged_timelines pre_promote "
 					+ "before_stop database replication superuser pg_rewind"),
+
 	BOOTSTRAP("bootstrap:", "dcs method initdb pg_hba users post_bootstrap post_init"),
+
 	TAGS("tags:", "nofailover noloadbalance clonefrom nosync nostream replicatefrom failover_priority sync_priority"),
+
 	/** Its keys are only those whose misspelling costs most. */
 	PARAMETERS("postgresql:\n  parameters:",
 			"synchronous_commit archive_mode archive_command password_encryption max_connections max_slot_wal_keep_size"),
+
 	RESTAPI("restapi:",
 			"listen connect_address authentication auth certfile keyfile keyfile_password cafile ciphers verify_client allowlist allowlist_include_members"),
-	WATCHDOG("watchdog:", "mode device driver safety_margin"), LOGIN("", "username password");
+
+	WATCHDOG("watchdog:", "mode device driver safety_margin"),
+
+	LOGIN("", "username password");
 
 	/** The usual PostgreSQL parameters. Patroni always ignores port and cluster_name. */
 	private static final Pattern PARAMETER = Pattern

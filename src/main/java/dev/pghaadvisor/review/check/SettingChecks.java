@@ -41,6 +41,7 @@ final class SettingChecks {
 
 	private static final Map<String, String> SYNONYMS = Map.of("on", "1", "true", "1", "yes", "1", "off", "0", "false",
 			"0", "no", "0", "hot_standby", "replica");
+
 	static final Map<String, BiConsumer<Setup, Verdict>> ALL = Map.of("yaml-invalid", SettingChecks::invalid,
 			"setting-misplaced", SettingChecks::misplaced, "setting-ignored-locally", SettingChecks::ignoredLocally,
 			"bootstrap-differs-from-live", SettingChecks::differsFromLive, "config-rejected", SettingChecks::rejected);

@@ -30,6 +30,7 @@ final class VipChecks {
 
 	private static final String LEADER_CHECK = "vrrp_script leader {\n    script \"" + CURL
 			+ "\"\n    interval 1\n    timeout 3\n    fall 2\n    init_fail\n}";
+
 	static final Map<String, BiConsumer<Setup, Verdict>> ALL = Map.of("vip-not-tied-to-leader", VipChecks::leader,
 			"vip-check-ineffective", VipChecks::ineffective, "vip-script-user", VipChecks::user,
 			"vip-weight-ineffective", VipChecks::weights, "vip-unreachable", VipChecks::unreachable,

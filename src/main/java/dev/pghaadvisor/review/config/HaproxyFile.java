@@ -38,6 +38,7 @@ public record HaproxyFile(Proxy global, List<Proxy> proxies, List<Line> dangling
 
 	private static final Pattern READS = Pattern
 		.compile("(?i)read(?![_-]?write)|replica|standby|slave|secondary|sync|report|(?<![a-z])ro(?![a-z])");
+
 	static HaproxyFile of(Proxy global, List<Proxy> proxies, List<Line> dangling, boolean fragment) {
 		List<Proxy> databases = proxies.stream().filter(HaproxyFile::isDatabase).toList();
 		return new HaproxyFile(global, proxies, dangling, fragment, databases, writes(databases));

@@ -34,6 +34,7 @@ public record Service(Line line, String name, Map<String, Entry> variables, List
 
 	private static final Pattern REFERENCE = Pattern
 		.compile("[$][{](\\w{1,80})(?::?-([^${}]{0,200}))?[}]|[$](\\w{1,80})");
+
 	static Service parse(Passage passage) {
 		Map<String, Entry> variables = new LinkedHashMap<>();
 		passage.code()

@@ -13,6 +13,7 @@ public enum Topic {
 	VIP_MANAGER("vip-manager(?![.]service)"), PGBOUNCER("pgbouncer[\\w-]{0,20}[.]ini"),
 	BACKUPS("(?:pgbackrest|barman)[\\w-]{0,20}[.]conf"), HBA("(?<!pgbouncer/)pg_hba[\\w-]{0,20}[.]conf"),
 	ETCD("etcd[\\w-]{0,9}[.](?:conf|env)|default/etcd"), PATRONI("patroni(?:[-_]?\\d{0,3}|/config)[.]ya?ml"),
+
 	/** Variables that might override Patroni's file. */
 	VARIABLES("compose[\\w.-]{0,20}[.]ya?ml");
 

@@ -86,7 +86,8 @@ public final class Collected {
 		}
 		Upload file = new Upload(name, text);
 		// A later copy from the same host replaces the earlier one.
-		for (int copy = 2; host(name).isEmpty() && this.files.containsKey(file.name()); copy++) {
+		boolean anyHost = host(name).matches("|localhost.*");
+		for (int copy = 2; anyHost && this.files.containsKey(file.name()); copy++) {
 			file = new Upload(name + " (" + copy + ")", text);
 		}
 		if (!text.isBlank()) {

@@ -176,6 +176,7 @@ final class Recogniser {
 		if (nested || this.kind == Passage.Kind.SCRIPT) {
 			return null;
 		}
+
 		for (Map.Entry<Passage.Kind, Pattern> one : LINES.entrySet()) {
 			if (one.getValue().matcher(start).lookingAt()) {
 				return (this.kind == Passage.Kind.UNSUPPORTED) ? this.kind : one.getKey();

@@ -93,6 +93,7 @@ final class Dcs {
 			.distinct()
 			.limit(Members.MOST)
 			.toList();
+
 		// Patroni can list only some of the servers.
 		this.size = (this.stated > 0) ? this.stated : (endpoints.size() >= (this.etcd ? 3 : 2)) ? endpoints.size() : 0;
 		List<Server> unnamed = new ArrayList<>(this.servers);

@@ -170,11 +170,4 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 		return this.links.stream().filter((link) -> link.check().equals(check)).toList();
 	}
 
-	/**
-	 * The members that are assumed to be like another, because their files are missing.
-	 */
-	public List<String> assumed() {
-		return this.members.stream().filter((member) -> member.file() != member.own()).map(Member::name).toList();
-	}
-
 }

@@ -75,13 +75,10 @@ public record Prediction(@Nullable ClusterFacts facts, long maximumLag, List<Bas
 		KeepalivedTimers keepalived = layout.vip()
 			.map(Prediction::timers)
 			.orElse(KeepalivedTimers.of(Design.FULL, timers));
+		String adverts = "advert_int %s interval %d rise %d".formatted(keepalived.advertInterval(),
+				keepalived.interval(), keepalived.rise());
 		layout.vip()
-			.ifPresent(
-					(vip) -> basis
-						.add(Basis.of("Keepalived",
-								"advert_int %s interval %d rise %d".formatted(keepalived.advertInterval(),
-										keepalived.interval(), keepalived.rise()),
-								vip.block().directive().line(), true)));
+			.ifPresent((vip) -> basis.add(Basis.of("Keepalived", adverts, vip.block().directive().line(), true)));
 		if (basis.stream().anyMatch((one) -> one.origin() == Basis.Origin.UNKNOWN)) {
 			return new Prediction(null, shared.maximumLag(), basis);
 		}

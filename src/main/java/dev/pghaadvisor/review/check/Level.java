@@ -33,7 +33,9 @@ enum Level {
 	RESTAPI("restapi:",
 			"listen connect_address authentication auth certfile keyfile keyfile_password cafile ciphers verify_client allowlist allowlist_include_members"),
 
-	WATCHDOG("watchdog:", "mode device driver safety_margin");
+	WATCHDOG("watchdog:", "mode device driver safety_margin"),
+
+	LOGIN("", "username password");
 
 	/** The usual PostgreSQL parameters. Patroni always ignores port and cluster_name. */
 	private static final Pattern PARAMETER = Pattern
@@ -57,7 +59,7 @@ enum Level {
 	}
 
 	static Optional<Level> of(String key) {
-		return Stream.of(values()).filter((level) -> level.reads(key)).findFirst();
+		return Stream.of(values()).filter((level) -> level != LOGIN && level.reads(key)).findFirst();
 	}
 
 	/** Finds a key within two edits. Short keys are too similar to each other. */

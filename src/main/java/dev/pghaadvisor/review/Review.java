@@ -150,7 +150,7 @@ public record Review(@Nullable Design design, List<Verdict> verdicts, List<Setup
 	/** Compares with the same design, so that only the settings differ. */
 	private static @Nullable Outlook ours(Advisor advisor, Map<String, String> answers, Layout layout) {
 		Map<String, String> built = Map.of("size", (layout.proxied() ? Footprint.FULL_3 : Footprint.SIMPLE_3).id());
-		ClusterPlan plan = advisor.evaluate(answers, built).plan();
+		ClusterPlan plan = advisor.evaluate(advisor.questionnaire().withoutOpenAnswers(answers), built).plan();
 		return (plan != null)
 				? Outlook.of(new Prediction(ClusterFacts.of(plan), plan.maximumLagOnFailover(), List.of()), true, true)
 				: null;

@@ -85,7 +85,7 @@ class ReadingIT extends BrowserTest {
 	@Test
 	void readersGetTheAnswerFirstAndTheAuthorGetsTheLinkFirst() {
 		Page author = open(desktop());
-		author.navigate("/advice/hosts");
+		author.navigate("/advice/hosts?replication=by-need&backups=none&monitoring=none");
 		author.evaluate("() => document.querySelector('[name=madeBy]').value = 'Platform team'");
 		create(author);
 		author.waitForURL("**/r/*");

@@ -83,7 +83,10 @@ final class ScriptedCluster implements AutoCloseable {
 				: answers.getOrDefault("platform", Platform.DEBIAN_13.id()));
 		this.platform = Ansible.of(LabOption.ANSIBLE.value(), wanted).hostsFor(wanted);
 		answers.put("platform", this.platform.id());
-		ClusterPlan plan = Advised.of(Recommendations.ADVISOR, new ClusterRequest(answers, request.inventory(), request.rulesVersion())).recommendation().plan();
+		ClusterPlan plan = Advised
+			.of(Recommendations.ADVISOR, new ClusterRequest(answers, request.inventory(), request.rulesVersion()))
+			.recommendation()
+			.plan();
 		Stream.concat(Stream.of(plan), OtherSite.of(plan).map(OtherSite::plan).stream())
 			.flatMap((site) -> site.allHosts().stream())
 			.forEach((host) -> this.addresses.put(host.name().value(), host.address().value()));

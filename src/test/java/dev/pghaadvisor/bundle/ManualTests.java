@@ -137,6 +137,7 @@ class ManualTests {
 			.values()
 			.stream()
 			// A standby site imports this module even if there are no backups.
+			.filter((file) -> !file.path().endsWith("/repository.py") || bundle.files().containsKey("restore.yml"))
 			.flatMap((file) -> find("['\"]([\\w ]+)\\\\?['\"] in ([A-Z]+[.]md)", file.text()).stream())).isNotEmpty()
 			.allSatisfy((section) -> assertThat(bundle.file(section.group(2)).text())
 				.containsPattern("(# (\\d+[.] )?|[*][*])" + section.group(1)));

@@ -64,7 +64,7 @@ class GivenDesignTests {
 		assertThat(view.machines()).hasSize(5);
 		assertThat(view.why()).startsWith(said("layout.counted.entered", 5));
 		assertThat(view.advised())
-			.startsWith("Your answers call for the simple design on 3 hosts. Enter 3 hosts to get that size. ");
+			.isEqualTo("Your answers call for the simple design on 3 hosts. Enter 3 hosts to get that size.");
 	}
 
 	@Test

@@ -42,7 +42,7 @@ class ReportsTests {
 		Created created = this.reports.create(recommendation, true);
 		StoredReport report = found(created.token());
 		assertThat(report.view()).isEqualTo(this.writer.view(recommendation));
-		assertThat(report.answers()).isEqualTo(recommendation.advice().answers().given());
+		assertThat(report.answers()).isEqualTo(recommendation.settled());
 		assertThat(zip(report)).isEqualTo(this.writer.bundle(recommendation).zip());
 	}
 

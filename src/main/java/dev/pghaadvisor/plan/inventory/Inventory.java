@@ -274,7 +274,7 @@ public record Inventory(Map<InventoryField<?>, Object> values) {
 	public Inventory withExampleAddresses(Shape shape) {
 		Map<InventoryField<?>, Object> shared = new HashMap<>(example(shape).values);
 		this.values.forEach((field, value) -> {
-			if (field.isHarmless()) {
+			if (field.isHarmless() || InterfaceName.AUTO.equals(value)) {
 				shared.put(field, value);
 			}
 		});

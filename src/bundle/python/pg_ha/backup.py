@@ -5,6 +5,7 @@
   pg-ha-backup full         takes a full backup now. Run it on the backup host, or on the leader if there is none
   pg-ha-backup diff         likewise, but only saves the changes since the last full backup
   pg-ha-backup due          takes a backup if one is due or WAL is missing. Run by pg-ha-backup.timer
+  pg-ha-backup prune        deletes every backup before the newest full one, unless the newest backup is damaged
   pg-ha-backup progress     waits for a running backup. After a minute, prints its progress and exits with 75
   pg-ha-backup reach        succeeds if the repository can be read
   pg-ha-backup own          fails if the repository belongs to another cluster
@@ -214,9 +215,8 @@ def due(repository: Repository, now: datetime.datetime) -> str | None:
     return "diff" if last_start(repository) < daily.timestamp() or reach(chain)[1] else None
 
 
-def back_up(kind: str, repository: Repository) -> None:
-    # Damaged backups must not push the last clean one out of the retention period.
-    options = [f"--type={kind}", *(["--no-expire-auto"] if repository.damage() else [])]
+def back_up(kind: str) -> None:
+    options = [f"--type={kind}"]
     if not on_database_host():
         try:
             pgbackrest("backup", *options, "--backup-standby", seconds=None)
@@ -227,14 +227,14 @@ def back_up(kind: str, repository: Repository) -> None:
     pgbackrest("backup", *options, seconds=None)
 
 
-def back_up_any(kind: str, repository: Repository) -> str:
+def back_up_any(kind: str) -> str:
     """Returns the type that was taken. After a differential one from the future, pgBackRest only takes a full one."""
     try:
-        back_up(kind, repository)
+        back_up(kind)
     except CommandFailure as failure:
         if failure.status != CLOCK_ERROR or kind == "full":
             raise
-        back_up("full", repository)
+        back_up("full")
         return "full"
     return kind
 
@@ -262,11 +262,19 @@ def take(kind: str | None, *, promoted: bool = False) -> None:
         # The schedule is in the host's time zone.
         kind = kind or due(repository, datetime.datetime.now())  # noqa: DTZ005
         if kind:
-            kind = back_up_any(kind, repository)
+            kind = back_up_any(kind)
             (state() / "taken").touch()
             print(f"took a {kind} backup")
             if damage := Repository().damage():
                 print(damage, file=sys.stderr)
+            else:
+                pgbackrest("expire", seconds=None)
+
+
+def prune() -> None:
+    if damage := Repository().damage():
+        raise Failure(f"Nothing was deleted, because you could lose the last clean backup. {damage}")
+    pgbackrest("expire", "--repo1-retention-full-type=count", "--repo1-retention-full=1", seconds=None)
 
 
 def progress() -> None:
@@ -291,6 +299,7 @@ VERBS: dict[str, Callable[[], object]] = {
     # Listing the bucket is the only way to confirm that it exists.
     "reach": lambda: (pgbackrest("repo-ls"), Repository()),
     "own": lambda: require_own(Repository()),
+    "prune": prune,
     "progress": progress,
     "check": check,
     "acknowledge": lambda: lost_wal.record().unlink(missing_ok=True),

@@ -25,7 +25,7 @@ class BackupTests(RepositoryTest):
         self.created = False
         self.failures["stanza-create"] = [CommandFailure("unable to acquire lock", 50)] * 2
         backup.take(None)
-        self.assertEqual(self.commands, ["info", *["stanza-create"] * 3, "backup", "info"])
+        self.assertEqual(self.commands, ["info", *["stanza-create"] * 3, "backup", "info", "expire"])
 
     def test_other_errors_are_explained_and_not_retried(self) -> None:
         self.failures["backup"] = [CommandFailure("TLS error [1:167772427] wrong version number", 101)]
@@ -79,12 +79,20 @@ class BackupTests(RepositoryTest):
         self.assertRaisesRegex(Failure, "diff has damaged pages in base/5/16390, base/5/16393. See", backup.check)
         backup.take("diff")
         self.assertIn("damaged pages in base/5/16390", self.errors.getvalue())
-        self.assertEqual(self.options["backup"], ("--type=diff", "--no-expire-auto"))
+        self.assertRaisesRegex(Failure, "Nothing was deleted", backup.VERBS["prune"])
+        self.assertNotIn("expire", self.commands)
         self.add_backup("full", time.time())
         self.sql.side_effect = [SYSTEM, "0", SYSTEM]
         backup.check()
         backup.take("diff")
-        self.assertEqual(self.options["backup"], ("--type=diff",))
+        self.assertEqual(self.options["expire"], ())
+        backup.VERBS["prune"]()
+        self.assertIn("--repo1-retention-full=1", self.options["expire"])
+
+    def test_the_first_damaged_backup_expires_nothing(self) -> None:
+        self.replace(backup, "back_up", side_effect=lambda kind: self.add_backup(kind, time.time(), error=True))
+        backup.take("full")
+        self.assertNotIn("expire", self.commands)
 
     def test_a_backup_from_the_future_is_reported_and_leaves_one_backup_a_day(self) -> None:
         now = datetime.datetime.now()  # noqa: DTZ005

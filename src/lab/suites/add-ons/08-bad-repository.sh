@@ -26,5 +26,5 @@ else
 	on backup1 'rm /var/lib/postgresql/ballast'
 	stop_writer "repository full"
 fi
-on "$(backup_host)" "$(printed TROUBLESHOOTING.md 'retention-full=1 expire')"
+on "$(backup_host)" "$(printed TROUBLESHOOTING.md 'pg-ha-backup prune')"
 says 'app.public.written: [1-9]' play rehearse.yml

@@ -1,5 +1,5 @@
 on bk-a 'pg-ha-backup full'
-on bk-a "$(printed TROUBLESHOOTING.md 'retention-full=1 expire')"
+on bk-a "$(printed TROUBLESHOOTING.md 'pg-ha-backup prune')"
 within 600 whole
 old=$(leader)
 start_updates

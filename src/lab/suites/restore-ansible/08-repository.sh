@@ -1,7 +1,7 @@
 stray_timeline TROUBLESHOOTING.md
 
 on backup1 'pg-ha-backup full'
-on backup1 "$(printed TROUBLESHOOTING.md 'retention-full=1 expire')"
+on backup1 "$(printed TROUBLESHOOTING.md 'pg-ha-backup prune')"
 says '^1$' on backup1 "pg-ha-backup list | grep -cE '(full|diff) backup:'"
 restores_everything 'only the newest full backup is kept' "$a" "$b"
 

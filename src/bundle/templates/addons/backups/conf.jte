@@ -64,6 +64,9 @@ lock-path=${Backups.STATE}/locks
 # A backup competes with WAL archiving for bandwidth and can't finish until its WAL is archived. With the default of
 # 60 s, the backup would time out at the very end.
 archive-timeout=600
+# Expiry ignores damaged pages, so it could delete the last clean backup. ${host.platform().installed() ? "pg-ha-backup" : "pg-ha-backup.service"} expires old backups after a
+# clean one.
+expire-auto=n
 @endif
 @if(host.postgresql())
 

@@ -40,7 +40,7 @@ ${cluster.single() ? "If the server has failed for good, [replace it](OPERATIONS
 
 ### The repository is full
 
-Add space to the repository, or shorten the retention period in the advisor. To delete every restore point before the newest full backup, run this on ${where}: `runuser -u postgres -- pgbackrest --stanza=${cluster.view().stanza()} --repo1-retention-full-type=count --repo1-retention-full=1 expire`. Even this command needs some free space. Don't run it if `pg-ha-backup list` shows errors for that full backup, because you would lose the last clean one.
+Add space to the repository, or shorten the retention period in the advisor. To delete every restore point before the newest full backup, run this on ${where}: `pg-ha-backup prune`. Even this command needs some free space. It refuses while the newest backup is damaged, because you could lose the last clean one.
 
 @if(cluster.addOns().backupHost())
 ### The pgBackRest versions differ

@@ -30,13 +30,11 @@ pgBackRest checks the checksum of each page that it copies. While the newest bac
 
        ${full}
 
-A restore starts from the newest backup before its target. To get a table's later changes too, delete each damaged backup with `${pgbackrest} expire --set=LABEL` on ${where}. Only do that if no WAL was lost since the last clean backup, because the restore then needs all of it.
-
 ${heading} A backup is dated in the future
 
 A backup is named after PostgreSQL's clock, and pgBackRest refuses a name that sorts before an earlier one. After a backup with a clock that was ahead, the daily backup takes whichever type is still possible, so full backups can stop until that date.
 
-Correct every host's clock. Then run these commands as root on ${where}. The first lists the backups. Repeat the second with the label of each one that is dated in the future, which also deletes the backups that build on it. The third deletes pgBackRest's record of used names, which no restore needs.
+Correct every host's clock. Then run these commands as root on ${where}. The first lists the backups. Repeat the second with the label of each one that is dated in the future, which also deletes the backups that build on it. The third deletes pgBackRest's record of used names, which no restore needs. If the list says `error(s) detected`, first [repair those pages](#a-backup-has-damaged-pages), because the repair needs the last clean backup.
 
     ${pgbackrest} info
     ${pgbackrest} expire --set=LABEL

@@ -22,9 +22,10 @@ class DailyBackupTests {
 			label=$(cat newest)
 			case $* in
 			*--type=%s*) exit 106 ;;
-			*backup) echo "$2 $3" >taken; echo %s >newest ;;
+			*backup) echo "$2" >taken; echo %s >newest ;;
+			*expire) echo "$(cat taken) expire" >taken ;;
 			*--set=damaged) echo '    error list: base/5/16390' ;;
-			*--output=json) echo '[{"stop":5},{"stop":%d},{"stop":7}]' ;;
+			*--output=json) echo '[{"error":false,"stop":5},{"stop":%d},{"stop":7}]'; [ $label = clean ] || echo '"error":true' ;;
 			*info) echo "    full backup: clean"; echo "    diff backup: $label" ;;
 			esac
 			""";
@@ -34,11 +35,11 @@ class DailyBackupTests {
 
 	@ParameterizedTest
 	@CsvSource(textBlock = """
-			clean,   clean,   none, 1000,  --type=full --expire-auto,
-			clean,   damaged, none, 1000,  --type=full --expire-auto,    damaged pages in base/5/16390
-			damaged, damaged, none, 1000,  --type=full --no-expire-auto, damaged pages in base/5/16390
-			damaged, clean,   none, 1000,  --type=full --no-expire-auto,
-			clean,   clean,   full, 90000, --type=diff --expire-auto,    dated in the future
+			clean,   clean,   none, 1000,  --type=full expire,
+			clean,   damaged, none, 1000,  --type=full,        damaged pages in base/5/16390
+			damaged, damaged, none, 1000,  --type=full,        damaged pages in base/5/16390
+			damaged, clean,   none, 1000,  --type=full expire,
+			clean,   clean,   full, 90000, --type=diff expire, dated in the future
 			""")
 	void reportsItsProblemsAndKeepsTheLastCleanBackup(String before, String after, String refused, long latestEnd,
 			String taken, String problem) throws IOException {

@@ -20,7 +20,11 @@ take_new_files() {
 	[ "$(starts && schedule)" = "$before" ]
 	says 'Consider adding temp_file_limit' cat ~/preview
 	says '^-1$' sql 'SHOW temp_file_limit'
-	echo '= temp_file_limit: suggested, and not set'
+	says '^user$' superuser "$(leader)" "SELECT source FROM pg_settings WHERE name = 'temp_file_limit'"
+	echo '= temp_file_limit: suggested and not set, and the superuser is exempt'
+	on "$(leader)" "$(grep -o 'runuser.*temp_file_limit.*' CONNECT.md)"
+	says '^100GB$' sql 'SHOW temp_file_limit'
+	echo "= the application's limit: raised as CONNECT.md prints it"
 	echo "= PostgreSQL wasn't restarted, and the backups kept their time"
 }
 
@@ -37,5 +41,6 @@ restore_both_kinds() {
 	restore "$(cat ~/before)"
 	within 300 whole
 	says '^1$' sql 'SELECT count(*) FROM marks'
+	says '^-1$' superuser "$(leader)" 'SHOW temp_file_limit'
 	echo "= the earlier release's backup: restored to a time before the update"
 }

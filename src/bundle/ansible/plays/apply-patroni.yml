@@ -32,7 +32,7 @@
   gather_facts: false
   tasks:
     # This comes before the new settings, and before any switchover.
-    - name: Exempt the superuser from the applications' timeouts
+    - name: Exempt the superuser from the applications' limits
       ansible.builtin.command:
         cmd: runuser -u postgres -- psql -p 5432 -XAtqw -v ON_ERROR_STOP=1 -f /etc/patroni/superuser.sql
         chdir: /

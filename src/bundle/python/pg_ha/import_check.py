@@ -347,6 +347,9 @@ class Check:
             yield f"The copy will wait for the long transactions of these processes: {listed(names)}."
         if self.source["clients"] > int(limit := self.setting("max_connections", self.cluster)):
             yield f"The source has {self.source['clients']} sessions, but the cluster's max_connections is {limit}."
+        limit = self.setting("temp_file_limit", self.cluster)
+        if limit not in ("", "-1", self.setting("temp_file_limit")):
+            yield "The cluster has its own temp_file_limit, which can end large sorts and index builds. See CONNECT.md."
         locks = self.source["settings"].get("max_locks_per_transaction", {})
         if locks.get("changed") and self.source["version"] < SMALLER_LOCK_TABLE <= self.cluster["version"]:
             yield (

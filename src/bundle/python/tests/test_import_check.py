@@ -218,6 +218,11 @@ class CheckTests(unittest.TestCase):
             self.source["version"], self.cluster["version"] = source, cluster
             self.assertEqual("set 512 in postgresqlSettings" in str(self.report("dump")["lines"]), warned)
 
+    def test_a_new_limit_for_temporary_files_is_announced(self) -> None:
+        for limit, warned in (("13GB", True), ("-1", False)):
+            self.cluster["settings"]["temp_file_limit"] = {"setting": limit, "value": limit, "changed": True}
+            self.assertEqual("its own temp_file_limit" in str(self.report()["lines"]), warned)
+
     def test_settings_and_roles_that_applications_would_miss_are_listed(self) -> None:
         self.set("search_path", '"$user", shop')
         self.set("shared_buffers", "1GB")

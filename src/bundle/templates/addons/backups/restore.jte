@@ -48,8 +48,14 @@ answering() {
 @template.addons.backups.damage()
 @template.addons.backups.restore_member()
 @template.addons.backups.restore_copy()
-@raw### Replace the cluster's data
+### Replace the cluster's data
 
+# The shared settings return to those in Patroni's file, which can have limits that the backup's cluster lacked.
+exempt_superuser() {
+	as_postgres $bin/psql -p $port -Xqw -v ON_ERROR_STOP=1 -o /dev/null <<'SQL'
+@template.cluster.patroni.superuser(host = cluster.view())SQL
+}
+@raw
 require_stopped_here() {
 	! systemctl -q is-active patroni || fail "Patroni is running on this host, so nothing was changed. Follow the steps in RESTORE.md"
 	# In maintenance mode, Patroni leaves PostgreSQL running.
@@ -82,6 +88,7 @@ was_interrupted() {
 }
 
 close_copy() {
+	exempt_superuser
 	as_postgres $bin/pg_ctl stop -s -D "$copy" -t 86400
 	mv "$copy/postgresql.auto.conf.kept" "$copy/postgresql.auto.conf"
 	# Patroni would take its shared settings from this file, as they were during the backup.

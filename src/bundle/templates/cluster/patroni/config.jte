@@ -77,9 +77,10 @@ bootstrap:
         ${value.comment(8)}
         ${value.name()}: ${value.yaml()}
         @endfor
-        # Temporary files share the disk with WAL, and the limit applies to each process. All processes of one query
-        # can use half of the space that the planned disk has beside the data. Only a new cluster gets this value. To
-        # set another, add it to your own settings in answers.yaml.
+        # Temporary files share the disk with WAL, and this limit ends most queries that would fill it. The value is
+        # half of the planned space beside the data, divided among a query's processes. Parallel joins can use more, and
+        # temporary tables don't count. Only a new cluster gets this value. To set another, add it to your own settings
+        # in answers.yaml.
         ${TemporaryFiles.SETTING}: ${TemporaryFiles.limit(host.plan())}
   initdb:
   - encoding: UTF8

@@ -22,8 +22,6 @@ SET password_encryption = 'scram-sha-256';
 CREATE ROLE "${host.applicationUser()}" LOGIN PASSWORD :'password';
 CREATE DATABASE "${host.database()}" OWNER "${host.applicationUser()}";
 REVOKE ALL ON DATABASE "${host.database()}" FROM PUBLIC;
--- To load a dump, the superuser builds indexes, which can need more temporary files than any query.
-ALTER ROLE postgres SET temp_file_limit = -1;
 SQL
 @if(host.addOns().pooled() && host.platform().installed())
 /usr/local/sbin/pg-ha-pooler setup

@@ -37,7 +37,15 @@ check_installed() {
 	fi
 }
 
+# This comes before any new shared setting.
+exempt_superuser() {
+	[ "$(role 2>/dev/null)" = leader ] || return 0
+	env -C / runuser -u postgres -- ${cluster.platform().binDir()}/psql -p 5432 -Xqw -v ON_ERROR_STOP=1 -o /dev/null <<'SQL'
+@template.cluster.patroni.superuser(host = cluster.view())SQL
+}
+
 apply() {
+	case " $* " in *" /etc/patroni/"*) exempt_superuser ;; esac
 	# The copy keeps the file's owner, mode and SELinux label. A script that is half written would report success.
 	for file; do
 		@if(el)

@@ -89,7 +89,7 @@ public record ClientSettings(List<Message> notes, List<Message> differences, Lis
 					.when(entry.poolsTransactions()),
 
 				Message.of("connect.quiet-sessions").when(plan.haproxy() != null),
-				Message.of("connect.extensions", entry.database()));
+				Message.of("connect.extensions", entry.database()), Message.of("connect.temp-files", entry.user()));
 	}
 
 	/** A cancel request can only go astray if the read port has a choice of servers. */

@@ -3,9 +3,9 @@ package dev.pghaadvisor.plan;
 import java.util.Set;
 
 /**
- * Keeps one query from filling the leader's disk. Patroni only reads the limit when it
- * creates a cluster, and no change sends it to etcd, because it could end queries that a
- * running cluster relies on.
+ * Ends most queries that would fill the leader's disk with temporary files. Patroni only
+ * reads the limit when it creates a cluster, and no change sends it to etcd, because it
+ * could end queries that a running cluster relies on.
  */
 public final class TemporaryFiles {
 

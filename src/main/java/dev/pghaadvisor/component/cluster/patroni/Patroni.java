@@ -50,7 +50,7 @@ import dev.pghaadvisor.rules.Settings;
  */
 public final class Patroni implements Component {
 
-	/** The SQL that exempts the superuser from the applications' timeouts. */
+	/** The SQL that exempts the superuser from the applications' limits. */
 	public static final String SUPERUSER = "/etc/patroni/superuser.sql";
 
 	private static final String CHECK = "/usr/local/sbin/pg-ha-patroni-check";

@@ -14,6 +14,4 @@ SET password_encryption = 'scram-sha-256';
 CREATE ROLE "app" LOGIN PASSWORD :'password';
 CREATE DATABASE "app" OWNER "app";
 REVOKE ALL ON DATABASE "app" FROM PUBLIC;
--- To load a dump, the superuser builds indexes, which can need more temporary files than any query.
-ALTER ROLE postgres SET temp_file_limit = -1;
 SQL

@@ -127,9 +127,10 @@ bootstrap:
         archive_command: "/usr/local/sbin/pg-ha-pgbackrest push %p"
         # Archives a WAL file after this time even if it isn't full. The timeout limits data loss in a disaster.
         archive_timeout: "60s"
-        # Temporary files share the disk with WAL, and the limit applies to each process. All processes of one query
-        # can use half of the space that the planned disk has beside the data. Only a new cluster gets this value. To
-        # set another, add it to your own settings in answers.yaml.
+        # Temporary files share the disk with WAL, and this limit ends most queries that would fill it. The value is
+        # half of the planned space beside the data, divided among a query's processes. Parallel joins can use more, and
+        # temporary tables don't count. Only a new cluster gets this value. To set another, add it to your own settings
+        # in answers.yaml.
         temp_file_limit: 133GB
   initdb:
   - encoding: UTF8

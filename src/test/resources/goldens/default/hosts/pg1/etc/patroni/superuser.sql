@@ -1,6 +1,7 @@
 -- Keeps settings that are meant for applications away from the superuser, who runs checkpoints, backups and upgrades.
 -- pgBackRest doesn't turn the timeouts off by itself (pgbackrest, src/db/db.c), and a replica refuses serializable
--- transactions. A value that you have set for this role stays. On a replica, this file does nothing.
+-- transactions. Loading a dump builds indexes, which can need more temporary files than any query.
+-- A value that you have set for this role stays. On a replica, this file does nothing.
 SET default_transaction_isolation = 'read committed';
 SET default_transaction_read_only = off;
 SET statement_timeout = 0;
@@ -8,6 +9,6 @@ SET synchronous_commit = local;
 SELECT format('ALTER ROLE postgres SET %I = %L', name, boot_val), format('SELECT %L', name)
 FROM pg_settings
 WHERE name IN ('statement_timeout', 'lock_timeout', 'idle_session_timeout', 'idle_in_transaction_session_timeout',
-    'transaction_timeout', 'default_transaction_isolation', 'default_transaction_read_only')
+    'transaction_timeout', 'default_transaction_isolation', 'default_transaction_read_only', 'temp_file_limit')
   AND name NOT IN (SELECT split_part(unnest(rolconfig), '=', 1) FROM pg_roles WHERE rolname = 'postgres')
   AND NOT pg_is_in_recovery() \gexec

@@ -3,6 +3,7 @@
 #   ansible-playbook rehearse.yml                               the latest state
 #   ansible-playbook rehearse.yml -e to=2030-01-31T14:05:00Z    the state at that time
 # With -e keep=yes, the copy keeps running, so that you can extract data from it. -e copy_on=HOST chooses its host.
+# -e from_backup=LABEL starts from that backup instead of the newest one.
 # If the playbook is interrupted, the same command waits for the running rehearsal. To cancel instead, run
 # ansible-playbook cancel-restore.yml.
 - name: Look for unfinished operations
@@ -59,7 +60,7 @@
 
     - name: Find the backup and check the disk space
       ansible.builtin.command:
-        argv: [/usr/local/sbin/pg-ha-restore, step, check-rehearsal, "{{ target }}"]
+        argv: "{{ ['/usr/local/sbin/pg-ha-restore', 'step', 'check-rehearsal', target] + ([from_backup | string] if from_backup is defined else []) }}"
       delegate_to: "{{ worker }}"
       register: plan
       changed_when: false
@@ -87,7 +88,7 @@
           ansible.builtin.include_tasks: tasks/follow.yml
           vars:
             kind: rehearsal
-            request: { to: "{{ target }}" }
+            request: { to: "{{ target }}", label: "{{ from_backup | default('') | string }}" }
 
         # Status 3 means that the copy belongs to another run.
         - name: Delete the copy

@@ -2,6 +2,7 @@
 #   ansible-playbook restore.yml -e to=2030-01-31T14:05:00Z -e really=yes    the state at that time
 #   ansible-playbook restore.yml -e to=latest -e really=yes                  the latest state in the repository
 #   ansible-playbook restore.yml -e to=reachable -e really=yes               the last recoverable state, even if some WAL is missing
+# If the backup has damaged pages, the playbook stops. -e from_backup=LABEL then chooses a clean backup, or accepts that one.
 # Without really=yes, the playbook only shows what it would do. The cluster keeps serving while the backup is fetched.
 # No data is deleted: each host keeps its previous data next to the restored data.
 # If the playbook is interrupted, the same command continues and keeps any commits made on the restored data.
@@ -79,7 +80,7 @@
 
         - name: Find the backup and check the disk space
           ansible.builtin.command:
-            argv: [/usr/local/sbin/pg-ha-restore, plan, "{{ to }}"]
+            argv: "{{ ['/usr/local/sbin/pg-ha-restore', 'plan', to | string] + ([from_backup | string] if from_backup is defined else []) }}"
           register: plan
           changed_when: false
           failed_when: false
@@ -145,18 +146,18 @@
       vars:
         pg_ha_operation: restore
         pg_ha_command: >-
-          restore.yml -e to={{ to | string | quote }} -e really=yes
+          restore.yml -e to={{ to | string | quote }}{{ ' -e from_backup=' ~ from_backup | quote if from_backup is defined else '' }} -e really=yes
 
     - name: Start a replica's copy, without which strict mode can't commit
       ansible.builtin.command:
-        argv: [/usr/local/sbin/pg-ha-restore, step, launch-replica, "{{ to }}"]
+        argv: "{{ ['/usr/local/sbin/pg-ha-restore', 'step', 'launch-replica', to | string] + ([from_backup | string] if from_backup is defined else []) }}"
       changed_when: true
       when: head_start | bool
 
     - name: Prepare a copy while the cluster keeps running
       ansible.builtin.include_tasks: tasks/follow.yml
       vars:
-        request: { members: "{{ members }}", to: "{{ to | string }}", stopped: false }
+        request: { members: "{{ members }}", to: "{{ to | string }}", label: "{{ from_backup | default('') | string }}", stopped: false }
       when: restoring.phase in ['new', 'copying']
 
     - name: Wait for the replica's copy
@@ -220,6 +221,7 @@
             request:
               members: "{{ ansible_play_hosts | map('extract', hostvars, ['halted', 'stdout']) | map('from_json') | list }}"
               to: "{{ to | string }}"
+              label: "{{ from_backup | default('') | string }}"
               stopped: true
               lacks: "{{ ansible_play_hosts | map('extract', hostvars, 'unarchived') | map(attribute='stdout', default='') | select | list }}"
 

@@ -172,8 +172,10 @@ def candidate(plan: Json, found: list[Json]) -> str | None:
     """Returns the best member that stays. In synchronous mode, Patroni only accepts a synchronous replica."""
     staying = {plan["addresses"][name] for name, roles in plan["roles"].items() if "postgresql" in roles}
     confirming = [member for member in found if member["Role"] in ("Sync Standby", "Quorum Standby")]
+    # Earlier files lack this command.
+    damaged = (attempt(lambda: run("/usr/local/sbin/pg-ha-cluster", "damaged")) or "").split()
     ready = [
-        (lag, member["Member"])
+        (member["Member"] in damaged, lag, member["Member"])
         for member in confirming or found
         if member["Role"] != "Leader"
         and member["Host"] in staying
@@ -182,7 +184,7 @@ def candidate(plan: Json, found: list[Json]) -> str | None:
         and isinstance(lag := member.get("Lag in MB", member.get("Replay Lag")), int)
         and lag <= MOST_LAG_MB
     ]
-    return str(min(ready)[1]) if ready else None
+    return str(min(ready)[-1]) if ready else None
 
 
 def switch_over(plan: Json, host: str, to: str) -> None:

@@ -266,6 +266,7 @@ def probes(topology: Json) -> dict[str, Callable[[], object]]:
         found["keys"] = lambda: json.loads(run("sh", "-c", WITH_ETCD_LOGIN, "/usr/bin/python3", "-c", KEYS, seconds=15))
         found["differences"] = lambda: run("/usr/local/sbin/pg-ha-cluster", "differences", seconds=15).splitlines()
         found["weak_commits"] = lambda: run("/usr/local/sbin/pg-ha-cluster", "weak-commits", seconds=15).strip()
+        found["damage"] = lambda: run("/usr/local/sbin/pg-ha-cluster", "damage", seconds=15).strip()
         found["rejects_wal"] = rejects_wal
         found["watchdog"] = watchdog
         found["system"] = lambda: system_identifier(data)

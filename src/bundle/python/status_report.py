@@ -16,7 +16,7 @@ from status_election import MB, Json
 from status_facts import Row, Status
 from status_failover import advice, verdict
 from status_settings import SAFE_LIMITS, settings
-from status_storage import archiving, backups, full_disks, identity, resources, span
+from status_storage import archiving, backups, full_disks, identity, pages, resources, span
 
 # About a second of a gigabit link. Synchronous commits wait behind this WAL, and asynchronous ones are at risk.
 FAR_BEHIND = 100 * MB
@@ -224,7 +224,7 @@ def report(topology: Json, seen: dict[str, Json], unfinished: list[str]) -> Json
     rows = [*full_disks(status), *access(status), *locks(status)]
     rows += [*leadership(status), *replication(status), *slots(status), *settings(status)]
     rows += [*hosts(status), *etcd(status), *other_site(status)]
-    rows += [*backups(status), *archiving(status), *identity(status), *resources(status)]
+    rows += [*pages(status), *backups(status), *archiving(status), *identity(status), *resources(status)]
     waiting = [name for name, pending in status.facts("pending").items() if pending]
     waiting += [name for name, member in status.members.items() if member.get("pending_restart")]
     if waiting and not unfinished:

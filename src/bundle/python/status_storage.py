@@ -19,6 +19,10 @@ def span(seconds: float) -> str:
     return f"{max(0, seconds):.0f} s"
 
 
+def pages(status: Status) -> Iterator[Row]:
+    yield from (Row("Pages", damage, True) for damage in status.facts("damage").values() if damage)
+
+
 def backups(status: Status) -> Iterator[Row]:
     if status.standby or not status.topology["backups"]:
         yield Row("Last backup", "a standby takes none" if status.standby else "these files take no backups")
@@ -32,7 +36,7 @@ def last_backup(ages: list[float], *, damaged: bool) -> Iterator[Row]:
     past = [age for age in ages if age > -CLOCK_SKEW]
     text = f"{span(min(past))} ago" if past else "none"
     if damaged:
-        yield Row("Last backup", f"{text}, with damaged pages. Run pg-ha-backup status, which names the files.", True)
+        yield Row("Last backup", f"{text}, but a file failed its page check. Run pg-ha-backup status.", True)
     elif len(past) < len(ages):
         yield Row("Last backup", f"{text}, but one is dated in the future. Run pg-ha-backup status.", True)
     elif not past or min(past) > OLDEST_BACKUP:

@@ -4,11 +4,11 @@
 zip=$1
 
 if [ "$zip" = script ]; then
-	practise() { sh /root/bundle/restore.sh practice "$1"; }
-	restore() { sh /root/bundle/restore.sh cluster "$1"; }
+	practise() { sh /root/bundle/restore.sh practice "$@"; }
+	restore() { sh /root/bundle/restore.sh cluster "$@"; }
 else
-	practise() { pg-ha-restore rehearse "$1"; }
-	restore() { pg-ha-restore step archive-rest 1 && pg-ha-restore recover "$1" && pg-ha-restore swap; }
+	practise() { pg-ha-restore rehearse "$@"; }
+	restore() { pg-ha-restore step archive-rest 1 && pg-ha-restore recover "$@" && pg-ha-restore swap; }
 fi
 copy_has() { is "$1" "$(port=5499 marks)"; }
 member_has() { start -o '-c archive_command=' && is "$1" "$(marks)"; }
@@ -135,23 +135,38 @@ back_up_damage() {
 	stop fast
 }
 
+newest_label() { basename "$(printf '%s\n' /var/lib/pgbackrest/backup/main/*"$1" | tail -n 1)"; }
+
 both_restore_everything_but_the_damaged_pages() {
 	back_up_damage
 	practise latest >/root/said 2>&1 || not cat /root/said
-	says "damaged pages in $files" cat /root/said
+	says "damaged pages in ${files/, /,? }" cat /root/said
 	not grep 'invalid option' /root/said
 	[ "$zip" = script ] || says "broken: can't be read. invalid page.*marks: 4 rows" paste -s /root/said
 	copy_has '1 2 3 4'
-	says "damaged pages in $files" restore latest
+	says "damaged pages in ${files/, /,? }" restore latest "$(newest_label D)"
 	member_has '1 2 3 4'
 }
 
 both_get_the_damaged_table_from_the_last_clean_backup() {
 	back_up_damage
-	on_backup_host --stanza=main expire --set="$(basename /var/lib/pgbackrest/backup/main/*D)"
-	practise latest
-	copy_has '1 2 3 4'
-	is 500500 "$(port=5499 sql 'SELECT sum(id) FROM broken')"
+	refused "last clean backup, add .*$(newest_label F)[ .].*accept the damage, add .*$(newest_label D)" restore latest
+	refused 'o backup named 20000101-000000F' restore latest 20000101-000000F
+	leaves_no_copy
+	restore latest "$(newest_label F)"
+	member_has '1 2 3 4'
+	is 500500 "$(sql 'SELECT sum(id) FROM broken')"
+}
+
+both_restore_half_a_page_without_a_question() {
+	start
+	truncate -s +4096 "$data/$(sql "SELECT pg_relation_filepath('pg_description')")"
+	back_up --type=full
+	stop fast
+	says '"error":true' on_backup_host --stanza=main --output=json info
+	restore latest >/root/said 2>&1 || not cat /root/said
+	not grep damaged /root/said
+	member_has '1 2 3'
 }
 
 both_start_no_copy_without_room_for_its_wal() {

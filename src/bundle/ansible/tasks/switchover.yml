@@ -6,6 +6,16 @@
     msg: This change needs a switchover, but an import is unfinished. Finish or cancel it, then run this playbook again.
   when: "'import' in pg_ha_guard.unfinished"
 
+# A backup doesn't record which member it read. A check that fails leaves the member's known damage as it was.
+- name: Check the replicas' pages if a backup has found damage
+  ansible.builtin.command: /usr/local/sbin/pg-ha-backup trace-damage
+  delegate_to: "{{ item }}"
+  loop: "{{ groups.postgresql | reject('eq', inventory_hostname) | list }}"
+  changed_when: false
+  failed_when: false
+  ignore_unreachable: true
+  when: topology.backups
+
 - name: Find a member that can take over, and write a checkpoint
   ansible.builtin.command:
     argv: [/usr/local/sbin/pg-ha-switchover, prepare, "{{ drain | default(5) | string }}", "{{ switch_to | default('') | string }}"]

@@ -5,12 +5,15 @@
   pg-ha-backup full         takes a full backup now. Run it on the backup host, or on the leader if there is none
   pg-ha-backup diff         likewise, but only saves the changes since the last full backup
   pg-ha-backup due          takes a backup if one is due or WAL is missing. Run by pg-ha-backup.timer
+  pg-ha-backup pages        checks this member's pages once a week, and after a clone. Run by pg-ha-backup.timer
+  pg-ha-backup trace-damage checks this member's pages if a backup has found damage since the last check
   pg-ha-backup prune        deletes every backup before the newest full one, unless the newest backup is damaged
   pg-ha-backup progress     waits for a running backup. After a minute, prints its progress and exits with 75
   pg-ha-backup reach        succeeds if the repository can be read
   pg-ha-backup own          fails if the repository belongs to another cluster
-  pg-ha-backup check        like status, but also fails for a day after WAL was lost. Run by pg-ha-backup-check.timer
-  pg-ha-backup acknowledge  clears that alert
+  pg-ha-backup check        like status, but also fails while this member is damaged, and for a day after WAL was lost.
+                            Run by pg-ha-backup-check.timer
+  pg-ha-backup acknowledge  clears the alert for lost WAL
 """
 
 import contextlib
@@ -23,7 +26,7 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 
-from pg_ha import archiver, config, lost_wal, sites
+from pg_ha import archiver, config, lost_wal, pages, sites
 from pg_ha.repository import (
     FOREIGN,
     SEGMENT,
@@ -31,6 +34,7 @@ from pg_ha.repository import (
     Chain,
     Repository,
     choose,
+    flagged_since,
     is_in_the_future,
     last_timeline,
     pgbackrest,
@@ -173,6 +177,16 @@ def status(repository: Repository) -> None:
 
 
 def check() -> None:
+    damage = pages.own_damage() if on_database_host() else ""
+    try:
+        check_repository()
+    except Failure as problem:
+        raise Failure(f"{damage}\n{problem}".strip()) from None
+    if damage:
+        raise Failure(damage)
+
+
+def check_repository() -> None:
     # For monitoring, record whether the repository responds and when the last backup finished.
     checked = state() / "checked"
     try:
@@ -200,11 +214,28 @@ def last_start(repository: Repository) -> float:
     return float(max(starts, default=0))
 
 
-def due(repository: Repository, now: datetime.datetime) -> str | None:
-    """Returns the type of backup that is due, if any. A missed backup is taken at the next opportunity."""
+def schedule(now: datetime.datetime) -> tuple[datetime.datetime, datetime.datetime]:
+    """Returns when the last daily backup and the last weekly one were due."""
     daily = datetime.datetime.combine(now, datetime.time.fromisoformat(config.section("backups").text("time")))
     daily -= datetime.timedelta(days=1 if daily > now else 0)
-    sunday = daily - datetime.timedelta(days=daily.isoweekday() % 7)
+    return daily, daily - datetime.timedelta(days=daily.isoweekday() % 7)
+
+
+def check_pages() -> None:
+    # With S3, the leader's backups read its pages, and must not wait for this.
+    if not (config.section("backups").flag("s3") and leads()):
+        sunday = schedule(datetime.datetime.now())[1]  # noqa: DTZ005
+        pages.scan_unless_since(max(sunday.timestamp(), flagged_since()), pages.SCHEDULED)
+
+
+def trace_damage() -> None:
+    if since := flagged_since():
+        pages.scan_unless_since(since)
+
+
+def due(repository: Repository, now: datetime.datetime) -> str | None:
+    """Returns the type of backup that is due, if any. A missed backup is taken at the next opportunity."""
+    daily, sunday = schedule(now)
     # A full backup from the future counts, because pgBackRest refuses another one until then.
     if all(each["timestamp"]["start"] < sunday.timestamp() for each in repository.backups if each["type"] == "full"):
         return "full"
@@ -299,6 +330,8 @@ VERBS: dict[str, Callable[[], object]] = {
     # Listing the bucket is the only way to confirm that it exists.
     "reach": lambda: (pgbackrest("repo-ls"), Repository()),
     "own": lambda: require_own(Repository()),
+    "pages": check_pages,
+    "trace-damage": trace_damage,
     "prune": prune,
     "progress": progress,
     "check": check,

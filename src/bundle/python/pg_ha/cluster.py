@@ -5,6 +5,10 @@ pg-ha-cluster settled N    waits up to N seconds for a healthy cluster, counted 
 pg-ha-cluster catch-up     follows this member's clone, rewind or replay, and exits with 75 while that advances
 pg-ha-cluster leader       prints the leader
 pg-ha-cluster candidate    prints the best member for a switchover
+pg-ha-cluster check-pages  reads all of this member's pages, and fails if it has damage
+pg-ha-cluster repaired     likewise, but first forgets the checksum failures that PostgreSQL has counted
+pg-ha-cluster damage       prints this member's known damage
+pg-ha-cluster damaged      prints the members with known damage
 pg-ha-cluster differences  lists settings in etcd that differ from bootstrap.dcs in /etc/patroni/config.yml
 pg-ha-cluster apply        writes the file's settings to etcd, removes slots that left the file, and keeps the rest
 pg-ha-cluster waits        prints "leader" or "replica" if PostgreSQL on this host needs a restart
@@ -20,7 +24,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-from pg_ha import activity, commits, config, patroni, sites, strict
+from pg_ha import activity, commits, config, pages, patroni, sites, strict
 from pg_ha.patroni import Json, ask
 from pg_ha.system import RUNNING, Failure, become_postgres, dispatch, sql
 
@@ -205,6 +209,24 @@ def settled(seconds: str) -> None:
         time.sleep(2)
 
 
+def without_damage(able: list[Json], leader: Json, wanted: str) -> list[Json]:
+    """A damaged member only takes over from a damaged leader, and only if no clean one can."""
+    damaged = [member["name"] for member in able if pages.is_damaged(member["host"])]
+    clean = [member for member in able if member["name"] not in damaged]
+    if not clean and pages.is_damaged(leader["host"]):
+        return able
+    if not clean or wanted in damaged:
+        raise Failure(f"{' and '.join(damaged)} can't take over, because of damaged pages. {pages.GUIDE}")
+    return clean
+
+
+def print_damaged() -> None:
+    known = config.section("patroni")
+    for name, address in zip(known.texts("members"), known.texts("addresses"), strict=True):
+        if pages.is_damaged(address):
+            print(name)
+
+
 def candidate(wanted: str = "") -> str:
     """Returns the best member for a switchover, or the wanted one if it can take over."""
     leader, others = in_quorum()
@@ -217,7 +239,7 @@ def candidate(wanted: str = "") -> str:
         raise Failure(
             f"there is no synchronous replica at the moment, so no member can take over from {leader['name']}"
         )
-    able = confirmed or others
+    able = without_damage(confirmed or others, leader, wanted)
     best = min(able, key=lambda member: (member["name"] != wanted, member["lag"], member["name"]))
     if wanted not in ("", best["name"]):
         reason = "only a synchronous replica can" if confirmed else "it has the nofailover tag"
@@ -339,6 +361,10 @@ def main(words: Sequence[str]) -> None:
             "catch-up": catch_up,
             "leader": lambda: print(members()[0]["name"]),
             "candidate": lambda: print(candidate()),
+            "check-pages": pages.check,
+            "repaired": pages.check_repair,
+            "damage": pages.print_damage,
+            "damaged": print_damaged,
             "differences": differences,
             "apply": apply,
             "waits": waits,

@@ -105,14 +105,14 @@ class Plan:
         return recovery
 
 
-def covering(text: str, repository: Repository) -> Plan:
+def covering(text: str, repository: Repository, label: str) -> Plan:
     moment, version = moment_of(text), data().parent.name
     if repository.backups and repository.version != version:
         raise Failure(
             f"The backups are from PostgreSQL {repository.version}, which version {version} can't open. "
             f"Restore them on hosts with the files for PostgreSQL {repository.version}."
         )
-    chain = Chain(repository, repository.timeline(moment), moment)
+    chain = Chain(repository, repository.timeline(moment), moment, label)
     last, until, gap = chain.wal()
     if gap and (not moment or moment > until + 1):
         # Files are sent in parallel, so a missing file might just be late.
@@ -142,7 +142,7 @@ def other_repository() -> Repository:
     return Repository()
 
 
-def from_either_site(text: str) -> Plan:
+def from_either_site(text: str, label: str) -> Plan:
     """Each site's backups cover the times when it led. Leaves pgBackRest pointed at the chosen ones."""
     choose(other_site=False)
     system = control(data(), "Database system identifier")
@@ -155,27 +155,40 @@ def from_either_site(text: str) -> Plan:
             choose(other_site=False)
         if newer:
             raise Failure("The other site has newer backups. Restore there, or accept older data with to=reachable.")
-        return covering(text, own)
+        return covering(text, own, label)
     try:
-        return covering(text, Repository())
+        return covering(text, Repository(), label)
     except Failure as problem:
         try:
             other = other_repository()
             if other.system == system:
-                return covering(text, other)
+                return covering(text, other, label)
         except Failure as theirs:
             raise Failure(f"{problem} In the other site's backups: {theirs}") from None
         raise
 
 
-def plan(text: str, *replaced: Path) -> Plan:
+def plan(text: str, *replaced: Path, label: str = "") -> Plan:
     """Checks the target, the WAL and the disk space. The given folders count as free space."""
     # Report a mistyped time without waiting for the repository.
     moment_of(text)
-    chosen = from_either_site(text) if config.has("repositories") else covering(text, Repository())
+    chosen = from_either_site(text, label) if config.has("repositories") else covering(text, Repository(), label)
     way_on = "Run pg-ha-restore discard, delete before-restore-* if you no longer need it, or use a member's space."
     needed = space.for_copy(chosen.chain.backup["info"]["size"], chosen.wal_files() * SEGMENT)
     space.require(data().parent, needed, way_on, replaced)
+    return chosen
+
+
+def plan_for_cluster(text: str, *replaced: Path, label: str) -> Plan:
+    """Every member would get a backup's damage, so such a backup must be asked for by its label."""
+    chosen = plan(text, *replaced, label=label)
+    if chosen.damage and not label:
+        clean = chosen.chain.last_clean
+        instead = f"To start from the last clean backup, add -e from_backup={clean}."
+        raise Failure(
+            f"{chosen.damage} A restore would copy them to every host. {instead if clean else 'No backup is clean.'} "
+            f"To accept the damage, add -e from_backup={chosen.chain.backup['label']}."
+        )
     return chosen
 
 

@@ -8,7 +8,7 @@ import contextlib
 import time
 
 from pg_ha import member
-from pg_ha.copies import AUTO, NOTE, REPLACEMENT, control, data, plan
+from pg_ha.copies import AUTO, NOTE, REPLACEMENT, control, data, plan_for_cluster
 from pg_ha.repository import SEGMENT, Chain, Repository, patiently, position
 from pg_ha.space import size_of
 from pg_ha.system import Failure
@@ -22,13 +22,13 @@ def this_restore() -> dict[str, str]:
 
 
 def is_prepared() -> bool:
-    return bool(REPLACEMENT.note()) and REPLACEMENT.note() == this_restore()
+    return this_restore().items() <= REPLACEMENT.note().items()
 
 
-def prepare(target: str, processes: int) -> None:
-    if is_prepared():
+def prepare(target: str, processes: int, label: str = "") -> None:
+    chosen = patiently(lambda: plan_for_cluster(target, REPLACEMENT.folder, label=label))
+    if is_prepared() and REPLACEMENT.note().get("backup") == chosen.chain.backup["label"]:
         return
-    chosen = patiently(lambda: plan(target, REPLACEMENT.folder))
     REPLACEMENT.fetch(chosen.chain.backup, processes)
     stop: dict[str, object] = {"recovery_target_action": "shutdown"}
     if not chosen.moment:
@@ -45,7 +45,7 @@ def prepare(target: str, processes: int) -> None:
     if control(REPLACEMENT.folder, "Database cluster state") != "shut down in recovery":
         REPLACEMENT.discard()
         raise Failure(f"The replica's copy didn't reach the target. See {REPLACEMENT.log}.")
-    REPLACEMENT.set_note(**this_restore())
+    REPLACEMENT.set_note(**this_restore(), backup=chosen.chain.backup["label"])
 
 
 def archived(timeline: int, lsn: int) -> Chain:

@@ -1,5 +1,7 @@
 """Reads the backup repository."""
 
+import contextlib
+import itertools
 import json
 import os
 import re
@@ -160,16 +162,32 @@ def is_in_the_future(backup: Backup) -> bool:
     return bool(backup["timestamp"]["stop"] > time.time() + CLOCK_SKEW)
 
 
+def flagged_files(backup: Backup) -> list[str]:
+    # pgBackRest only lists the files if it is asked for one backup.
+    listed = re.findall("error list: (.*)", pgbackrest("info", f"--set={backup['label']}"))
+    return "".join(listed).split(", ") if listed else ["some files"]
+
+
 def damage_in(backup: Backup) -> str:
     """Returns a message that names the files with invalid page checksums, or nothing if the backup has none."""
     if not backup.get("error"):
         return ""
-    # pgBackRest only lists the files if it is asked for one backup.
-    files = re.findall("error list: (.*)", pgbackrest("info", f"--set={backup['label']}"))
-    return (
-        f"Backup {backup['label']} has damaged pages in {''.join(files) or 'some files'}. "
-        "See 'A backup has damaged pages' in TROUBLESHOOTING.md."
-    )
+    # A file that ends with half a page is flagged too, but without page numbers (pgbackrest, "page misalignment").
+    manifest = pgbackrest("repo-get", f"backup/{stanza()}/{backup['label']}/backup.manifest")
+    uneven = re.findall(r'(?m)^pg_data/(.*?)=[{](?!.*"checksum-page-error").*"checksum-page":false', manifest)
+    files = ", ".join(file for file in flagged_files(backup) if file not in uneven)
+    if not files:
+        return ""
+    return f"Backup {backup['label']} has damaged pages in {files}. See 'Damaged pages' in TROUBLESHOOTING.md."
+
+
+def flagged_since() -> float:
+    """Returns when the backups began to fail their page check, or 0 if the newest one passed or is out of reach."""
+    with contextlib.suppress(Failure):
+        (info,) = json.loads(pgbackrest("info", "--output=json", seconds=10), strict=False)
+        flagged = itertools.takewhile(lambda backup: backup.get("error"), reversed(info["backup"]))
+        return min((backup["timestamp"]["stop"] for backup in flagged if not is_in_the_future(backup)), default=0.0)
+    return 0
 
 
 class Repository:
@@ -195,8 +213,13 @@ class Repository:
         return int(max((each["timestamp"]["stop"] for each in self.backups if not is_in_the_future(each)), default=0))
 
     def damage(self) -> str:
-        """Describes the damage in the newest backup, if it has any."""
-        return damage_in(self.backups[-1]) if self.backups else ""
+        """Says why the newest backup isn't known to be clean. Half a page hides the result for its whole file."""
+        if not self.backups or not (newest := self.backups[-1]).get("error"):
+            return ""
+        return damage_in(newest) or (
+            f"Backup {newest['label']} couldn't check {', '.join(flagged_files(newest))}. "
+            "See 'A file ends with half a page' in TROUBLESHOOTING.md."
+        )
 
     def files(self, folder: str) -> dict[str, dict[str, Any]]:
         return dict(json.loads(pgbackrest("repo-ls", "--output=json", self.archive + folder)))
@@ -241,9 +264,9 @@ class Repository:
 
 
 class Chain:
-    """The newest backup that can be recovered to a given timeline, plus the subsequent WAL."""
+    """The newest backup that can be recovered to a given timeline, or the one with a label, plus the subsequent WAL."""
 
-    def __init__(self, repository: Repository, timeline: int, moment: float | None = None) -> None:
+    def __init__(self, repository: Repository, timeline: int, moment: float | None = None, label: str = "") -> None:
         self.repository, self.timeline = repository, timeline
         # The position where each timeline ends.
         self.ends = {parent: end for parent, end, _ in repository.history(timeline)} | {timeline: 1 << 64}
@@ -262,7 +285,11 @@ class Chain:
             oldest = [f" The oldest backup is from {utc(each['timestamp']['stop'])}." for each in repository.backups]
             which = " from before that time" if moment else ""
             raise Failure(f"There is no backup{which} to restore." + "".join(oldest[:1]))
-        self.backup = usable[-1]
+        wanted = [backup for backup in usable if label in ("", backup["label"])]
+        if not wanted:
+            raise Failure(f"No backup named {label} leads to that target. pg-ha-backup list shows the backups.")
+        self.backup = wanted[-1]
+        self.last_clean = next((backup["label"] for backup in reversed(usable) if not backup.get("error")), "")
         # The files in which the repository has another server's WAL, as far as archived() has read.
         self.clashes: dict[int, int] = {}
 

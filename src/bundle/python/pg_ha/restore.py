@@ -1,4 +1,5 @@
 """Restores backups on this host. The playbooks run these steps as root. TIME is described in restore.yml.
+A backup's label can follow it.
 
   pg-ha-restore progress       shows what a running restore, rehearsal or table recovery is doing
   pg-ha-restore flush          on the leader: archives the WAL written so far
@@ -23,7 +24,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 from pg_ha import archiver, config, copies, head_start, last_wal, member, phases, space, tables
-from pg_ha.copies import AUTO, COMPLETE, REHEARSAL, REPLACEMENT, TABLES, Copy, data, moment_of, plan
+from pg_ha.copies import AUTO, COMPLETE, REHEARSAL, REPLACEMENT, TABLES, Copy, data, moment_of, plan, plan_for_cluster
 from pg_ha.jobs import Job, Request, report
 from pg_ha.repository import SEGMENT, Chain, Repository, patiently, position, state
 from pg_ha.system import CommandFailure, Failure, become_postgres, dispatch, leads, sql, sync
@@ -72,10 +73,10 @@ def flush() -> None:
         archiver.require_sole_writer(Repository())
 
 
-def show_plan(target: str, *replaced: Copy) -> None:
+def show_plan(planner: Callable[..., copies.Plan], target: str, label: str, *replaced: Copy) -> None:
     become_postgres()
     folders = tuple(copy.folder for copy in replaced)
-    chosen = plan(target, *folders)
+    chosen = planner(target, *folders, label=label)
     print(chosen, space.room_for_wal(space.free_in(data().parent, folders) - chosen.chain.backup["info"]["size"]))
 
 
@@ -93,10 +94,10 @@ def count_rows(counts: list[str], *, damaged: bool) -> list[str]:
     return count_rows(counts[:half], damaged=True) + count_rows(counts[half:], damaged=True)
 
 
-def rehearse(target: str) -> None:
+def rehearse(target: str, label: str = "") -> None:
     with working_on(REHEARSAL):
         began = time.monotonic()
-        chosen = plan(target, REHEARSAL.folder)
+        chosen = plan(target, REHEARSAL.folder, label=label)
         REHEARSAL.discard()
         REHEARSAL.fetch(chosen.chain.backup, max(1, cores() // 2))
         # Archiving stays off, because the copy's timeline must never reach the repository.
@@ -162,14 +163,14 @@ def require_archived(request: Request, system: str | None) -> None:
 
 def recover(request: Request) -> None:
     """Prepares the copy that will replace the cluster's data. See phases.recovery for the request."""
-    target, passwords = request["to"], current_passwords()
-    identity = json.dumps([moment_of(target) or target, request["mark"], passwords])
+    target, label, passwords = request["to"], request.get("label", ""), current_passwords()
+    identity = json.dumps([moment_of(target) or target, label, request["mark"], passwords])
     ready = hashlib.sha256(identity.encode()).hexdigest()
     with working_on(REPLACEMENT):
         if COMPLETE.note().get("ready") == ready:
             print(COMPLETE.note()["last"])
             return
-        chosen = patiently(lambda: plan(target, REPLACEMENT.folder, COMPLETE.folder))
+        chosen = patiently(lambda: plan_for_cluster(target, REPLACEMENT.folder, COMPLETE.folder, label=label))
         system = chosen.chain.repository.system
         require_archived(request, system)
         COMPLETE.discard()
@@ -202,7 +203,7 @@ def recover(request: Request) -> None:
 
 def prepare_replica(request: Request) -> None:
     with working_on(REPLACEMENT):
-        head_start.prepare(request["to"], cores())
+        head_start.prepare(request["to"], cores(), request.get("label", ""))
 
 
 def recover_table(request: Request) -> None:
@@ -225,7 +226,7 @@ def replica(*options: str) -> None:
         return
     chain = Chain(repository, int(timeline))
     if chain.backup.get("error"):
-        raise Failure("The last backup has damaged pages, which the leader might not have.")
+        raise Failure("The last backup might have damaged pages that the leader lacks.")
     # The leader keeps the last few WAL files anyway.
     if chain.wal()[0] < position(lsn) // SEGMENT - 4:
         raise Failure("The archived WAL doesn't reach the leader's position.")
@@ -261,8 +262,8 @@ def launch(kind: str) -> None:
     request = given()
     job = Job(kind)
     if kind == "cluster":
-        lacks = {"lacks": request.get("lacks", [])}
-        request = phases.recovery(request["members"], request["to"], stopped=request["stopped"]) | lacks
+        kept = {"lacks": request.get("lacks", []), "label": request.get("label", "")}
+        request = phases.recovery(request["members"], request["to"], stopped=request["stopped"]) | kept
         # The start time keeps a copy from an earlier restore from being reused.
         request["mark"] += f" {member.record()['began']}"
     elif job.runs() and job.request() != request:
@@ -272,10 +273,18 @@ def launch(kind: str) -> None:
     job.wait()
 
 
+def launch_replica(target: str, label: str = "") -> None:
+    Job("cluster").start({"to": target, "label": label, "replica": member.record()["began"]})
+
+
+def recover_now(target: str, label: str = "") -> None:
+    recover({"to": target, "label": label, "mark": str(time.time()), "replay": True, "unarchived": []})
+
+
 def run_job(kind: str) -> None:
     jobs: dict[str, Callable[[Request], None]] = {
         "cluster": lambda request: prepare_replica(request) if request.get("replica") else recover(request),
-        "rehearsal": lambda request: rehearse(request["to"]),
+        "rehearsal": lambda request: rehearse(request["to"], request.get("label", "")),
         "table": recover_table,
     }
     jobs[kind](Job(kind).request())
@@ -284,11 +293,11 @@ def run_job(kind: str) -> None:
 STEPS: dict[str, Callable[..., object]] = {
     "status": lambda: print(json.dumps(member.status())),
     "decide": decide,
-    "check-rehearsal": lambda target: show_plan(target, REHEARSAL),
+    "check-rehearsal": lambda target, label="": show_plan(plan, target, label, REHEARSAL),
     "check-table": check_table,
     "check-cancel": lambda: print(phases.check_cancel(given()["members"])),
     "launch": launch,
-    "launch-replica": lambda target: Job("cluster").start({"to": target, "replica": member.record()["began"]}),
+    "launch-replica": launch_replica,
     "wait": lambda kind: Job(kind).wait(),
     "begin": member.begin,
     "checkpoint": member.checkpoint,
@@ -307,10 +316,10 @@ STEPS: dict[str, Callable[..., object]] = {
 VERBS: dict[str, Callable[..., object]] = {
     "progress": progress,
     "flush": flush,
-    "plan": lambda target: show_plan(target, REPLACEMENT, COMPLETE),
+    "plan": lambda target, label="": show_plan(plan_for_cluster, target, label, REPLACEMENT, COMPLETE),
     "rehearse": rehearse,
     "discard": discard,
-    "recover": lambda target: recover({"to": target, "mark": str(time.time()), "replay": True, "unarchived": []}),
+    "recover": recover_now,
     "swap": member.swap,
     "replica": replica,
     "step": lambda *words: dispatch(__doc__, STEPS, words),

@@ -45,6 +45,7 @@ class RepositoryTest(HostTest):
         self.forked_wal: list[int] = []
         self.clashes: list[int] = []
         self.open_file = self.replace(archiver, "sql", return_value="000000020000000000000020")
+        self.manifest = ""
         self.commands: list[str] = []
         # Each command's last options.
         self.options: dict[str, tuple[str, ...]] = {}
@@ -75,5 +76,6 @@ class RepositoryTest(HostTest):
         if command == "repo-ls":
             return json.dumps({f"00000001{number:016X}-ab.zst": {"time": at} for number, at in self.wal.items()})
         if command == "repo-get":
-            return f"1\t0/{self.fork:X}000100\tno recovery target specified"
+            history = f"1\t0/{self.fork:X}000100\tno recovery target specified"
+            return self.manifest if words[-1].endswith("backup.manifest") else history
         return ""

@@ -4,7 +4,7 @@ import datetime
 import os
 import time
 
-from pg_ha import backup
+from pg_ha import backup, pages
 from pg_ha.repository import Repository
 from pg_ha.system import CommandFailure, Failure
 from stored_repository import SUNDAY, SYSTEM, RepositoryTest
@@ -15,6 +15,7 @@ class BackupTests(RepositoryTest):
         super().setUp()
         self.replace(backup, "leads", return_value=True)
         self.sql = self.replace(backup, "sql", return_value=SYSTEM)
+        self.own_damage = self.replace(pages, "own_damage", return_value="")
 
     def test_an_existing_stanza_is_not_created_again(self) -> None:
         backup.take("full")
@@ -88,6 +89,38 @@ class BackupTests(RepositoryTest):
         self.assertEqual(self.options["expire"], ())
         backup.VERBS["prune"]()
         self.assertIn("--repo1-retention-full=1", self.options["expire"])
+
+    def test_half_a_page_is_not_called_damage_but_expires_nothing(self) -> None:
+        self.add_backup("full", time.time(), error=True)
+        self.manifest = 'pg_data/base/5/16390={"checksum-page":false}\npg_data/base/5/16393={"checksum-page":false%s}'
+        self.assertRaisesRegex(Failure, "couldn't check base/5/16390, base/5/16393.*half a page", backup.check)
+        backup.take("full")
+        self.assertNotIn("expire", self.commands)
+        self.manifest %= ',"checksum-page-error":[1]'
+        self.assertRaisesRegex(Failure, "damaged pages in base/5/16393. See", backup.check)
+
+    def test_a_damaged_member_fails_the_check(self) -> None:
+        self.replace(backup, "status")
+        backup.check()
+        self.own_damage.return_value = "pg1 has damaged pages."
+        self.assertRaisesRegex(Failure, "pg1 has damaged pages", backup.check)
+
+    def test_the_first_of_the_damaged_backups_makes_a_check_of_the_pages_due(self) -> None:
+        scan = self.replace(pages, "scan_unless_since")
+        backup.VERBS["trace-damage"]()
+        scan.assert_not_called()
+        for ended in (SUNDAY + 50, SUNDAY + 60):
+            self.add_backup("diff", ended, error=True)
+        backup.VERBS["trace-damage"]()
+        scan.assert_called_once_with(SUNDAY + 50)
+
+    def test_each_member_that_takes_no_backups_checks_its_pages_weekly(self) -> None:
+        scan = self.replace(pages, "scan_unless_since")
+        backup.VERBS["pages"]()
+        scan.assert_not_called()
+        self.settings["backups"]["s3"] = False
+        backup.VERBS["pages"]()
+        self.assertEqual(time.strftime("%u %H:%M", time.localtime(scan.call_args.args[0])), "7 02:00")
 
     def test_the_first_damaged_backup_expires_nothing(self) -> None:
         self.replace(backup, "back_up", side_effect=lambda kind: self.add_backup(kind, time.time(), error=True))

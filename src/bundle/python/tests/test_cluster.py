@@ -6,7 +6,7 @@ from unittest import mock
 
 from support import HostTest
 
-from pg_ha import activity, cluster, patroni
+from pg_ha import activity, cluster, pages, patroni
 from pg_ha.system import Failure
 
 
@@ -30,6 +30,8 @@ class ClusterTests(HostTest):
         self.shared: dict[str, Any] = {"synchronous_mode": True}
         self.wal = {"received_location": 900, "replayed_location": 900}
         self.replace(cluster, "ask", side_effect=self.answer)
+        self.damaged: set[str] = set()
+        self.replace(pages, "is_damaged", side_effect=lambda host: host in self.damaged)
         self.titles = self.replace(activity, "titles", return_value={})
 
     def answer(self, path: str, host: str | None = None) -> dict[str, Any]:
@@ -84,6 +86,18 @@ class ClusterTests(HostTest):
 
     def test_the_synchronous_standby_takes_over_even_if_it_lags_more(self) -> None:
         self.members["pg2"]["lag"] = 4096
+        self.assertEqual(cluster.candidate(), "pg2")
+
+    def test_a_damaged_member_only_takes_over_if_nothing_is_clean(self) -> None:
+        self.shared["synchronous_mode"] = "quorum"
+        self.members["pg2"]["role"] = "quorum_standby"
+        self.members["pg3"].update(role="quorum_standby", lag=4096)
+        self.damaged = {"pg1", "pg2"}
+        self.assertEqual(cluster.candidate(), "pg3")
+        self.assertRaisesRegex(Failure, "pg2 can't take over, because of damaged pages", cluster.candidate, "pg2")
+        self.damaged = {"pg2", "pg3"}
+        self.assertRaisesRegex(Failure, "pg2 and pg3 can't take over", cluster.candidate)
+        self.damaged.add("pg1")
         self.assertEqual(cluster.candidate(), "pg2")
 
     def test_any_quorum_standby_can_take_over(self) -> None:

@@ -84,6 +84,16 @@ class PlanTests(RepositoryTest):
             self.assertEqual("--no-checksum-page-error" in self.options["restore"], wanted)
             self.assertIn("damaged pages in base/5/16390", str(chosen))
 
+    def test_the_cluster_is_only_restored_from_a_damaged_backup_that_is_named(self) -> None:
+        clean = self.backups[0]["label"]
+        self.backups.append(self.backups[0] | {"label": "later", "error": True})
+        self.replace(restore, "become_postgres")
+        with self.assertRaisesRegex(Failure, f"clean backup, add -e from_backup={clean}.*from_backup=later"):
+            restore.VERBS["plan"]("latest")
+        for label in (clean, "later"):
+            self.assertEqual(copies.plan_for_cluster("latest", label=label).chain.backup["label"], label)
+        self.assertRaisesRegex(Failure, "No backup named other", restore.VERBS["plan"], "latest", "other")
+
     def test_a_replica_is_not_built_from_a_damaged_backup(self) -> None:
         self.replace(restore, "become_postgres")
         self.replace(restore, "sql", return_value=f"{SYSTEM}|1|0/5000000|")

@@ -20,7 +20,7 @@ class RestoreTests(InterruptionTest):
         (self.data / "rows").write_text("live")
         chosen = mock.MagicMock(moment=None)
         chosen.chain.backup, chosen.chain.repository.system = {"label": "full", "lsn": {"start": "0/0"}}, "7"
-        self.replace(restore, "plan", return_value=chosen)
+        self.replace(restore, "plan_for_cluster", return_value=chosen)
         self.replace(restore, "become_postgres")
         self.replace(restore, "Job")
         self.replace(restore, "current_passwords", return_value={"app": "word"})
@@ -53,6 +53,11 @@ class RestoreTests(InterruptionTest):
         for mark, fetches in (("1", 1), ("1", 1), ("2", 2)):
             restore.recover(REQUEST | {"mark": mark})
             self.assertEqual(self.unpack.call_count, fetches)
+
+    def test_a_copy_of_another_backup_is_not_reused(self) -> None:
+        for label in ("damaged", "clean"):
+            restore.recover(REQUEST | {"label": label})
+        self.assertEqual(self.unpack.call_count, 2)
 
     def test_unarchived_commits_stop_the_restore(self) -> None:
         with self.assertRaisesRegex(Failure, "couldn't archive"):

@@ -88,9 +88,15 @@ class RemedyTests(test_status.StatusTest):
         self.lose_replicas()
         self.assertNotIn("4711", self.screen())
 
+    def test_a_damaged_member_is_named(self) -> None:
+        self.seen["pg1"]["damage"] = ""
+        self.expect("")
+        self.seen["pg3"]["damage"] = "pg3 has damaged pages in base/5/16390."
+        self.expect("Pages +pg3 has damaged pages")
+
     def test_a_damaged_backup_and_one_from_the_future(self) -> None:
         self.backup["damaged"] = True
-        self.expect("Last backup +60 s ago, with damaged pages")
+        self.expect("Last backup +60 s ago, but a file failed its page check")
         self.backup |= {"damaged": False, "ages": [3 * DAY, -20 * DAY]}
         self.expect("Last backup +3 days ago, but one is dated in the future")
 

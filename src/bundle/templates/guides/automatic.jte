@@ -31,10 +31,10 @@ These systemd units run in addition to Patroni, and act without asking you. To s
 | `pg-ha-firewall.service` | Loads the rules for the cluster's ports, and restores them after nftables reloads. | Those ports are open until one of the cluster's services starts it again. Leave it on. |
 @endif
 @if(cluster.installs("pg-ha-backup.timer"))
-| `pg-ha-backup.timer` | Takes a backup ${ansible ? "if one is due, or if WAL is missing from the archive" : "every day"}. | You get no new backups, and the archive keeps growing. |
+| `pg-ha-backup.timer` | Takes a backup ${ansible ? "if one is due, or if WAL is missing from the archive" : "every day"}. On a database host, it reads all pages once a week and after a clone, to find damage. | You get no new backups, the archive keeps growing, and damage can go unnoticed. |
 @endif
 @if(cluster.installs("pg-ha-backup-check.timer"))
-| `pg-ha-backup-check.timer` | Searches the archive for missing WAL segments, and for WAL from another server. | You only discover missing WAL during a restore. |
+| `pg-ha-backup-check.timer` | Searches the archive for missing WAL segments, and for WAL from another server. It also fails while its member has damaged pages. | You only discover missing WAL during a restore. |
 @endif
 @if(cluster.installs("pg-ha-pooler.path"))
 | `pg-ha-pooler.path` | Restarts PgBouncer when the member's role changes. | PgBouncer can keep telling drivers the old role. |

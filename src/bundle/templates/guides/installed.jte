@@ -16,6 +16,7 @@
 --%>@template.guides.installed_row(cluster = cluster, names = "prometheus pg-ha-metrics", reason = "Provides the metrics for your Prometheus")<%--
 --%>@template.guides.installed_row(cluster = cluster, names = "pg-ha-site pg-ha-may-promote", reason = "Switches between the sites, and keeps a returning site read-only")<%--
 --%>@template.guides.installed_row(cluster = cluster, names = "post_bootstrap.sh superuser.sql roles.yml pg-ha-roles pg-ha-logins", reason = "Creates the roles and databases, and checks their passwords")<%--
+--%>@template.guides.installed_row(cluster = cluster, names = "damage.sql", reason = "Reports this member's damaged pages")<%--
 --%>@template.guides.installed_row(cluster = cluster, names = "pg-ha-admission pg-ha-extensions", reason = "Checks that a member has the locales and extensions of every database")<%--
 --%>@template.guides.installed_row(cluster = cluster, names = "pg-ha-switchover pg-ha-upgrade pg-ha-import", reason = "Carries out the steps of these operations on the host")<%--
 --%>@template.guides.installed_row(cluster = cluster, names = "pg-ha-serve pg-ha-patroni-check pg-ha-keepalived-check", reason = "Validates new files, and reloads or restarts only what changed")<%--

@@ -115,6 +115,8 @@ ${lines}
 
 @endfor
 
+@template.cluster.patroni.damaged_pages(cluster = cluster, heading = "###")
+
 ### The disk is too small for a second copy
 
 @template.addons.backups.little_space(cluster = cluster)

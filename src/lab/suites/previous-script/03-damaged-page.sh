@@ -1,1 +1,1 @@
-report_and_restore_damage
+report_and_repair_damage

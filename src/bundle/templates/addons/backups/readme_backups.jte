@@ -47,6 +47,8 @@ Then restore:
 
 **This restore undoes all later changes in every database.** Use `to=latest` for the latest state in the repository.
 
+If the backup has [damaged pages](TROUBLESHOOTING.md#damaged-pages), the playbook stops, and names the last clean backup. Add `-e from_backup=LABEL` to start from that one, or to accept the damaged one.
+
 The first database host recovers a copy while the cluster keeps serving. The cluster then stops briefly, and that host becomes the leader with the restored data. With `to=latest`, the cluster also stays down while the leader's last WAL is archived and all WAL is replayed. Finally, the playbook ${cluster.single() ? "takes a new backup." : "rebuilds the replicas and takes a new backup."}${restore.copies() > 1 ? " Strict mode needs a replica for its first commit, so the second database host prepares a copy at the same time. Commits resume once it has replayed the WAL since its last checkpoint." : ""}
 
 Applications can connect as soon as the leader is back, so stop them if you want to check the data first. If you chose the wrong time, rerun the playbook with an earlier or later one. Restoring to the same time twice needs `-e again=yes`. After Ctrl-C or a lost connection, [the same command continues, and `cancel-restore.yml` cancels](TROUBLESHOOTING.md#a-restore-was-interrupted).

@@ -8,6 +8,7 @@
 #   sh restore.sh cluster TIME    once every member is stopped: restores a copy, and starts this host as its leader
 #   sh restore.sh rejoin          afterwards, on each other host: clones the new leader
 # TIME is a time such as 2030-01-31T14:05:00Z, or latest. With reachable, a restore can end at a gap in the archive.
+# A backup's label after TIME chooses that backup. The cluster is only restored from a damaged one if you name it.
 # No command deletes a member's data, and you can repeat each one after an interruption.
 #
 # Files in the work folder:
@@ -83,7 +84,7 @@ is_restored() { [ -e "$1/PG_VERSION" ] && grep -qsxF "$(identity "$1")" $work/re
 
 # Succeeds if an earlier run for this target had begun to replace the data.
 was_interrupted() {
-	grep -qsxF "${moment:-$target}" $work/restored || return 1
+	grep -qsxF "${moment:-$target}$wanted" $work/restored || return 1
 	if [ -e $data ]; then is_restored $data; else is_restored "$copy"; fi
 }
 
@@ -93,7 +94,7 @@ close_copy() {
 	mv "$copy/postgresql.auto.conf.kept" "$copy/postgresql.auto.conf"
 	# Patroni would take its shared settings from this file, as they were during the backup.
 	rm -f "$copy/patroni.dynamic.json"
-	printf '%s\n' "${moment:-$target}" "$(identity "$copy")" >$work/restored
+	printf '%s\n' "${moment:-$target}$wanted" "$(identity "$copy")" >$work/restored
 	sync $work/restored
 	# A host might have rebooted meanwhile.
 	require_stopped
@@ -122,9 +123,9 @@ lead() {
 ### Start here
 
 case $#:${1:-} in
-2:practice | 2:cluster) read_target "$2" ;;
+[23]:practice | [23]:cluster) read_target "$2" "${3:-}" ;;
 1:discard | 1:rejoin) ;;
-*) fail "usage: sh restore.sh practice TIME | discard | cluster TIME | rejoin. TIME is latest, or a time such as 2030-01-31T14:05:00Z" ;;
+*) fail "usage: sh restore.sh practice TIME [LABEL] | discard | cluster TIME [LABEL] | rejoin. TIME is latest, or a time such as 2030-01-31T14:05:00Z" ;;
 esac
 [ "$(id -u)" -eq 0 ] || fail "run this as root"
 { grep -qsxF "[$cluster]" /etc/pgbackrest/pgbackrest.conf && [ -x $wal_command ]; } || fail "run this on a database host of the cluster $cluster"

@@ -2,9 +2,9 @@
 
 repository() { as_postgres pgbackrest --stanza=$cluster "$@"; }
 
-# Sets $target, and for a time also $seconds and $moment.
+# Sets $target and $wanted, and for a time also $seconds and $moment.
 read_target() {
-	target=$1 seconds='' moment=''
+	target=$1 wanted=$2 seconds='' moment=''
 	case $target in latest | reachable) return ;; esac
 	if ! printf '%s\n' "$target" | grep -qixE ' *[0-9]{4}-[0-9-]{5}[T ][0-9:.]{5,} ?(Z|UTC|GMT|[+-][0-9:]{2,5}) *' ||
 		! seconds=$(date -d "$target" +%s 2>/dev/null); then
@@ -99,9 +99,10 @@ read_repository() {
 	archive=archive/$cluster/$archive
 	stored=$(repository repo-ls --recurse "$archive")
 	newest=$(echo "$stored" | sed -n '/tmp$/d; s,.*/\([0-9A-F]\{24\}\)-.*,\1,p' | tail -n 1)
-	# The columns are the last timeline, the size, the label, the last position, the end's time and the first segment.
+	# The columns are the last timeline, the size, the label, the last position, the end's time, the first segment,
+	# and whether a file failed its page check.
 	backups=$(printf '%s\n' "$info" | sed 's/"archive":{"start"/\n/g' | grep "^:.*\"database\":{\"id\":${archive##*-}," |
-		sed -E 's/^:"([^"]*)","stop":"(.{8}).*[}],"size":([0-9]+).*"label":"([^"]+)".*"stop":"([^"]+)".*"stop":([0-9]+).*/\2 \3 \4 \5 \6 \1/' |
+		sed -E 's/^:"([^"]*)","stop":"(.{8}).*"error":([a-z]+).*[}],"size":([0-9]+).*"label":"([^"]+)".*"stop":"([^"]+)".*"stop":([0-9]+).*/\2 \4 \5 \6 \7 \1 \3/' |
 		awk -v target="$seconds" 'target == "" || $5 < target + 0')
 	[ -n "$backups" ] || fail "there is no backup${moment:+ from before that time}, so nothing was changed"
 }
@@ -110,9 +111,9 @@ read_repository() {
 choose_timeline() {
 	timeline=$((0x$(echo "$backups" | tail -n 1 | cut -c1-8))) forks=''
 	for history in $(echo "$stored" | grep -x '.\{8\}[.]history'); do
-		[ $((0x${history%.*})) -gt "$timeline" ] || continue
+		[ $((0x${history%.*})) -ge "$timeline" ] || continue
 		text=$(repository repo-get "$archive/$history")
-		if [ -n "$moment" ] && echo "$text" | tail -n 1 | cut -f3 | grep -qE '^(before|after)'; then
+		if [ -n "$moment" ] && [ $((0x${history%.*})) -gt "$timeline" ] && echo "$text" | tail -n 1 | cut -f3 | grep -qE '^(before|after)'; then
 			entry=$(repository repo-ls --output=json "$archive/$history")
 			[ "$(echo "$entry" | sed 's/.*"time":\([0-9]*\).*/\1/')" -le "$seconds" ] || break
 		fi
@@ -122,16 +123,36 @@ choose_timeline() {
 
 position() { echo $((0x${1%/*} * 4294967296 + 0x${1#*/})); }
 
-# Sets $label, $size and $first_segment. pgBackRest would also take a backup from a time that an earlier restore undid.
-choose_backup() {
-	while read -r last size label end _ first_segment; do
-		[ $((0x$last)) -ne "$timeline" ] || return 0
+# Prints the backups that lead to the timeline. pgBackRest would also take one from a time that an earlier restore undid.
+usable_backups() {
+	echo "$backups" | while read -r last size label end rest; do
 		fork=$(echo "$forks" | awk -v parent=$((0x$last)) '$1 == parent { print $2 }')
-		[ "$(position "$end")" -gt "$(position "${fork:-0/0}")" ] || return 0
-	done <<END
-$(echo "$backups" | tac)
+		if [ $((0x$last)) -eq "$timeline" ] || [ "$(position "$end")" -le "$(position "${fork:-0/0}")" ]; then
+			echo "$label $size $rest"
+		fi
+	done
+}
+
+# Sets $label, $size, $first_segment and $damaged.
+choose_backup() {
+	usable=$(usable_backups)
+	[ -n "$usable" ] ||
+		fail "the repository has timeline $(printf %08X "$timeline"), but no backup leads there. See 'The repository has a stray timeline' in RESTORE.md"
+	read -r label size _ first_segment flagged <<END
+$(echo "$usable" | awk -v wanted="$wanted" 'wanted == "" || $1 == wanted' | tail -n 1)
 END
-	fail "the repository has timeline $(printf %08X "$timeline"), but no backup leads there. See 'The repository has a stray timeline' in RESTORE.md"
+	[ -n "$label" ] || fail "no backup named $wanted leads to that target, so nothing was changed"
+	damaged=''
+	[ "$flagged" = false ] || damaged=$(damaged_files "$label")
+}
+
+# Every member would get the backup's damage.
+require_clean_or_named() {
+	[ -n "$damaged" ] && [ -z "$wanted" ] || return 0
+	clean=$(echo "$usable" | awk '$5 == "false" { print $1 }' | tail -n 1)
+	instead="To start from the last clean backup, add $clean to this command."
+	[ -n "$clean" ] || instead='No backup is clean.'
+	fail "backup $label has damaged pages in $damaged, and a restore would copy them to every host, so nothing was changed. $instead To accept the damage, add $label. See 'Damaged pages' in RESTORE.md"
 }
 
 fetch_files() {
@@ -236,7 +257,7 @@ restore_copy() {
 	choose_timeline
 	choose_backup
 	compare_with_member
-	damaged=$(damaged_files "$label")
+	[ "$1" = practice ] || require_clean_or_named
 	can_continue || discard
 	rm -f $work/interrupted
 	trap discard EXIT
@@ -255,7 +276,7 @@ restore_copy() {
 	replay
 	check_complete
 	trap - EXIT HUP PIPE
-	[ -z "$damaged" ] || echo "Backup $label has damaged pages in $damaged. See 'A backup has damaged pages' in RESTORE.md."
+	[ -z "$damaged" ] || echo "Backup $label has damaged pages in $damaged. See 'Damaged pages' in RESTORE.md."
 	echo "The last restored commit is from $commit."
 	[ "$target" != latest ] || has_archived_everything || echo "Any later commits aren't in the archive, so this restore lacks them."
 }@endraw

@@ -71,6 +71,8 @@ On ${cluster.single() ? "the server" : "the former leader"}:
 sh restore.sh cluster 2030-01-31T14:05:00Z
 ```
 
+If the backup has [damaged pages](#damaged-pages), the script stops, and names the last clean backup. Add that label to the command to start from there, or the damaged backup's label to accept its damage.
+
 @if(!cluster.single())
 On each other database host:
 
@@ -103,7 +105,7 @@ You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was 
 
 ## Gaps
 
-Nothing alerts you in this zip, so have your monitoring report a failed `pg-ha-backup.service`, and watch the age of the last backup. If archiving fails, `journalctl -u patroni` on the leader has pgBackRest's error.
+Nothing alerts you in this zip, so have your monitoring report a failed `pg-ha-backup.service` on any host, and watch the age of the last backup. If archiving fails, `journalctl -u patroni` on the leader has pgBackRest's error.
 
 ```sh
 runuser -u postgres -- pgbackrest --stanza=${view.stanza()} info
@@ -127,6 +129,8 @@ In each case, fix the repository, and run `systemctl start pg-ha-backup.service`
 If `journalctl -u patroni` on that host says `forked off current database system timeline`, the replica has replayed WAL that the new leader never had. Run `systemctl restart patroni` there, and Patroni rewinds it.
 
 @endif
+@template.cluster.patroni.damaged_pages(cluster = cluster, heading = "##")
+
 @template.addons.backups.unsound(cluster = cluster, heading = "##")
 
 ## The disk is too small for a second copy

@@ -95,6 +95,11 @@ write)
 	collect >$metrics.new
 	# If the disk is full, the old metrics remain and trigger the stale metrics alert.
 	[ -s $metrics.new ] && mv $metrics.new $metrics
+	@if(host.postgresql() && !host.addOns().backedUp())
+	# A failed unit raises the alert ServiceFailed. With backups, their check does this.
+	damage=$(sql <${dev.pghaadvisor.component.cluster.patroni.Patroni.DAMAGE} 2>/dev/null)
+	[ -z "$damage" ] || { echo "${host.name()} has $damage. See 'Damaged pages' in TROUBLESHOOTING.md." >&2; exit 1; }
+	@endif
 	;;
 @if(host.postgresql())
 setup)

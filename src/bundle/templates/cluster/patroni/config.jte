@@ -164,8 +164,8 @@ postgresql:
   @endif
   - max-rate: ${rebuild.maxRate()}
   @if(host.addOns().backedUp())
-  # pg_basebackup fails at a damaged page, which would leave a restored leader without replicas. The backups report
-  # such pages instead.
+  # pg_basebackup fails at a damaged page, which would leave a restored leader without replicas.
+  # pg-ha-backup.service checks the pages of each clone instead.
   - no-verify-checksums
   @endif
   pgpass: ${host.platform().paths().home()}/.pgpass-patroni

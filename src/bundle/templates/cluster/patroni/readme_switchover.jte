@@ -6,7 +6,7 @@ Make the best replica the leader, or choose the member with `-e to=HOST`:
 
     ansible-playbook switchover.yml
 
-The playbook refuses unless the cluster is healthy and that member has caught up. Afterwards, it prints the time until commits flowed steadily.${cluster.plan().synchronous().quorum() ? " Any `Quorum Standby` in `hactl list` can take over." : cluster.plan().synchronous().on() ? " Only a synchronous replica can take over, and Patroni chooses those, so `to` must name a `Sync Standby` from `hactl list`." : ""} `site.yml` and `update.yml` switch over in the same way.
+The playbook refuses unless the cluster is healthy and that member has caught up. A member with known [damaged pages](TROUBLESHOOTING.md#damaged-pages) only takes over if the leader is damaged too, and no clean member can. Afterwards, it prints the time until commits flowed steadily.${cluster.plan().synchronous().quorum() ? " Any `Quorum Standby` in `hactl list` can take over." : cluster.plan().synchronous().on() ? " Only a synchronous replica can take over, and Patroni chooses those, so `to` must name a `Sync Standby` from `hactl list`." : ""} `site.yml` and `update.yml` switch over in the same way.
 
 @if(cluster.plan().shape().holdsClients())
 **Clients of the pooled port ${cluster.writePort()} only wait,** because PgBouncer holds them. Other connections to the leader drop once, as do read sessions on the replica that takes over. Writes stop for a few seconds.

@@ -1,11 +1,20 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{boolean el = cluster.platform().enterpriseLinux();}
+# Earlier releases only gave the daily unit to the hosts that take backups, so a change can add it.
+is_added() {
+	@if(cluster.addOns().backedUp())
+	case $1 in ${String.join(" | ", dev.pghaadvisor.component.addons.Backups.DAILY_FILES)}) return 0 ;; esac
+	@endif
+	return 1
+}
+add() { [ "$4" != "$file" ] || [ -e "$4" ] || { install -o "$1" -g "$2" -m "$3" "$folder$4" "$4.new" && mv "$4.new" "$4"; }; }
+
 check_change() {
 	for file; do
 		@if(el)
 		[ "$file" != firewalld ] || continue
 		@endif
-		[ -f "$file" ] || fail "$file isn't installed on this host, so nothing was changed"
+		[ -f "$file" ] || is_added "$file" || fail "$file isn't installed on this host, so nothing was changed"
 		require - - - "$file"
 		check_file "$file"
 		@if(cluster.keepalived())
@@ -28,6 +37,7 @@ check_design() {
 
 check_installed() {
 	if [ ! -e "$4" ]; then
+		case $replaced in *" $4 "*) ! is_added "$4" || return 0 ;; esac
 		missing="$missing $4"
 	elif [ -e "$folder$4" ] && ! cmp -s "$folder$4" "$4"; then
 		case $replaced in
@@ -51,6 +61,7 @@ apply() {
 		@if(el)
 		[ "$file" != firewalld ] || continue
 		@endif
+		each_file add
 		target=$(readlink -f "$file")
 		cp -a "$target" "$target.new"
 		cat "$folder$file" >"$target.new"
@@ -65,6 +76,9 @@ apply() {
 		@endif
 		/etc/patroni/*.yml | /etc/haproxy/* | /etc/keepalived/*.conf | /etc/pgbouncer/*) systemctl reload "$(echo "$file" | cut -d/ -f3)" ;;
 		*/pgbackrest.conf) systemctl try-restart pgbackrest ;;
+		@if(cluster.addOns().backedUp())
+		*/pg-ha-backup.timer) systemctl daemon-reload && systemctl enable -q --now pg-ha-backup.timer ;;
+		@endif
 		/etc/systemd/*) systemctl daemon-reload ;;
 		/etc/sysctl.d/*) systemctl restart systemd-sysctl ;;
 		esac

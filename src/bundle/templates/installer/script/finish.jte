@@ -20,6 +20,8 @@ systemctl enable --now pgbouncer pg-ha-pooler.path
 ${host.postgresql() ? replica : ""}await pgbackrest timeout 60 env -C / runuser -u postgres -- pgbackrest --stanza=${view.cluster()} stanza-create
 systemctl enable --now pg-ha-backup.timer
 take_first_backup
+@elseif(view.addOns().backedUp() && host.postgresql())
+systemctl enable --now pg-ha-backup.timer
 @endif
 @if(view.keepalived())
 await keepalived vip_is_up

@@ -25,12 +25,12 @@ while sleep 1; do date +%T; @template.installer.script.psql(cluster = cluster)${
 Cut the server's power, and turn it on again. **There is no automatic failover,** so writes only resume once it has booted.
 @else
 !{var forecast = cluster.forecast(Scenario.LEADER_POWEROFF);}
-First move the leader on purpose. Writes pause for a few seconds, and the command shows the new leader.
+First move the leader on purpose. For HOST, enter a ${cluster.plan().synchronous().on() && !cluster.plan().synchronous().quorum() ? "`Sync Standby`" : "streaming replica"} from `${patronictl} list`${cluster.addOns().backedUp() ? " that has no [damaged pages](RESTORE.md#damaged-pages)" : ""}. Writes pause for a few seconds, and the command shows the new leader.
 
 On ${cluster.firstDatabase()}:
 
 ```sh
-${withLogin} switchover --force'
+@template.installer.script.switchover(cluster = cluster)${""}
 ```
 
 Wait a minute, and then cut that leader's power in your hypervisor or at the plug. A shutdown would be too gentle. Another host should accept writes after about ${Math.round(forecast.expected())} s${cluster.plan().balancer() != null ? ", plus the time that your load balancer's probes take" : ""}. Turn the host on again, and it rejoins as a replica by itself.

@@ -1,22 +1,51 @@
 @param dev.pghaadvisor.bundle.view.HostView host
+!{boolean backsUp = dev.pghaadvisor.component.addons.Backups.takesBackups(host);}
 #!/bin/sh
+@if(backsUp)
 # Takes a full backup on Sundays, and a differential one on other days. pgBackRest makes the first backup a full one.
-# Expires old backups if the new one is clean. Fails if that backup has damaged pages, or if a backup is dated in the future.
+# Expires old backups if the new one is clean. Fails if it isn't, or if a backup is dated in the future.
+@endif
+@if(host.postgresql())
+# Fails while this member has damaged pages. ${backsUp ? "A replica takes no backup, and reads" : "Reads"} all pages on Sundays, and after a clone. Run as postgres:
+#   pg-ha-daily-backup check-pages   reads them now, and takes no backup
+#   pg-ha-daily-backup repaired      likewise, but first forgets the checksum failures that PostgreSQL has counted
+@endif
 set -eu
 @template.system.host.locale()
-repository() { pgbackrest --stanza=${host.cluster()} "$@"; }
+fail() { echo "$*" >&2; exit 1; }
+@if(host.postgresql())
+@template.addons.backups.script.pages(host = host)
+@endif
+@if(!backsUp)
+scan_if_due
+require_clean_member
+@else
+cluster=${host.cluster()}
+repository() { pgbackrest --stanza=$cluster "$@"; }
 @template.addons.backups.patiently()
 @template.addons.backups.damage()
 @raw
 newest() { repository info | sed -nE 's/^ *(full|diff|incr) backup: //p' | tail -n 1; }
 latest_end() { repository info --output=json | grep -oE '"stop":[0-9]+' | cut -d: -f2 | sort -n | tail -n 1; }
-fail() { echo "$*" >&2; exit 1; }
 back_up() { repository --type="$1" backup; }
-newest_is_clean() { [ "$(repository info --output=json | grep -oE '"error":(true|false)' | tail -n 1)" = '"error":false' ]; }
+
+# Half a page hides the result for its whole file, so such a backup isn't known to be clean either.
+require_clean_backup() {
+	label=$(newest)
+	[ -n "$label" ] || fail "The repository can't be read, so the backup wasn't checked for damaged pages."
+	[ "$(repository info --output=json | grep -oE '"error":(true|false)' | tail -n 1)" != '"error":false' ] || return 0
+	files=$(damaged_files "$label")
+	[ -z "$files" ] || fail "Backup $label has damaged pages in $files. See 'Damaged pages' in RESTORE.md."
+	fail "Backup $label couldn't check $(flagged_files "$label" | xargs). See 'A file ends with half a page' in RESTORE.md."
+}
 @endraw
 @if(host.postgresql())
-# Every member has the timer, and only the leader takes the backup.
-[ ! -e ${host.postgresDataDir()}/standby.signal ] || exit 0
+# Only the leader takes the backup, which reads its pages.
+if [ -e $data/standby.signal ]; then
+	scan_if_due
+	require_clean_member
+	exit
+fi
 @endif
 @rawkind="diff" other=full
 [ "$(date +%u)" != 7 ] || kind=full other="diff"
@@ -29,9 +58,11 @@ case $status in
 *) exit $status ;;
 esac
 
-label=$(newest)
-[ -n "$label" ] || fail "The repository can't be read, so the backup wasn't checked for damaged pages."
-newest_is_clean || fail "Backup $label has damaged pages in $(damaged_files "$label"). See 'A backup has damaged pages' in RESTORE.md."
+require_clean_backup
 patiently repository expire
 [ "$(latest_end)" -le $(($(date +%s) + 3600)) ] ||
 	fail "A backup is dated in the future. Check every host's clock, and see 'A backup is dated in the future' in RESTORE.md."@endraw
+@if(host.postgresql())
+require_clean_member
+@endif
+@endif

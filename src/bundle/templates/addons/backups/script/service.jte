@@ -1,5 +1,5 @@
 [Unit]
-Description=Take the daily backup of the PostgreSQL cluster
+Description=Take the daily backup or check the pages of the PostgreSQL cluster
 
 [Service]
 Type=oneshot

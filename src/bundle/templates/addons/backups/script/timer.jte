@@ -1,6 +1,6 @@
 @param dev.pghaadvisor.bundle.view.HostView host
 [Unit]
-Description=Take the daily backup of the PostgreSQL cluster
+Description=Take the daily backup or check the pages of the PostgreSQL cluster
 
 [Timer]
 OnCalendar=${host.text(dev.pghaadvisor.plan.inventory.InventoryFields.BACKUP_TIME)}

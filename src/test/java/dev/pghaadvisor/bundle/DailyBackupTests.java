@@ -3,6 +3,7 @@ package dev.pghaadvisor.bundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,7 +14,7 @@ import dev.pghaadvisor.support.Requires;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Runs the script zip's daily backup on a Sunday, with a stand-in for pgBackRest. */
+/** Runs the script zip's daily backup on a Sunday, with stand-ins for its programs. */
 @Requires(Requirement.HOST_SHELL)
 class DailyBackupTests {
 
@@ -25,6 +26,9 @@ class DailyBackupTests {
 			*backup) echo "$2" >taken; echo %s >newest ;;
 			*expire) echo "$(cat taken) expire" >taken ;;
 			*--set=damaged) echo '    error list: base/5/16390' ;;
+			*--set=uneven) echo '    error list: base/5/16391' ;;
+			*backup.manifest) echo 'pg_data/base/5/16390={"checksum-page":false,"checksum-page-error":[3]}'
+				echo 'pg_data/base/5/16391={"checksum-page":false}' ;;
 			*--output=json) echo '[{"error":false,"stop":5},{"stop":%d},{"stop":7}]'; [ $label = clean ] || echo '"error":true' ;;
 			*info) echo "    full backup: clean"; echo "    diff backup: $label" ;;
 			esac
@@ -38,6 +42,7 @@ class DailyBackupTests {
 			clean,   clean,   none, 1000,  --type=full expire,
 			clean,   damaged, none, 1000,  --type=full,        damaged pages in base/5/16390
 			damaged, damaged, none, 1000,  --type=full,        damaged pages in base/5/16390
+			clean,   uneven,  none, 1000,  --type=full,        check base/5/16391.*half a page
 			damaged, clean,   none, 1000,  --type=full expire,
 			clean,   clean,   full, 90000, --type=diff expire, dated in the future
 			""")
@@ -52,6 +57,31 @@ class DailyBackupTests {
 		assertThat(host.passes("daily 2>said")).isEqualTo(problem == null);
 		assertThat(this.folder.resolve("taken")).hasContent(taken);
 		assertThat(this.folder.resolve("said")).content().matches((problem != null) ? ".*" + problem + ".*\n" : "");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			                                                               | 1 | true  |
+			WARNING:  checksum verification failed in file "./base/5/7", b | 1 | false | base/5/7
+			ERROR:  could not read file                                    | 1 | false | earlier
+			                                                               | 2 | false | earlier
+			""")
+	void aMemberRecordsOnlyACompleteCheckAndFailsWhileItIsDamaged(String said, int status, boolean passes,
+			String recorded) throws IOException {
+		StandIns host = new StandIns(this.folder);
+		host.add("daily",
+				Sample.DEFAULT_SCRIPT.bundle()
+					.file("hosts/pg1/usr/local/sbin/pg-ha-daily-backup")
+					.text()
+					.replaceFirst("(?m)^data=.*", "data=.")
+					.replaceFirst("/usr/\\S*/psql", "psql"));
+		host.add("psql", "#!/bin/sh\ncase $* in *BASE_BACKUP*) echo '%s' >&2; exit %d ;; *) cat */pg_ha_damaged ;; esac"
+			.formatted(Objects.toString(said, ""), status));
+		host.add("date", "#!/bin/sh\necho 7");
+		Path record = Files.createDirectory(this.folder.resolve("pg_stat_tmp")).resolve("pg_ha_damaged");
+		Files.writeString(record, "earlier");
+		assertThat(host.passes("daily")).isEqualTo(passes);
+		assertThat(record).hasContent(Objects.toString(recorded, ""));
 	}
 
 }

@@ -15,6 +15,7 @@ import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import dev.pghaadvisor.bundle.ChangeCommands;
 import dev.pghaadvisor.bundle.view.Ssh;
+import dev.pghaadvisor.component.addons.Backups;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.inventory.InventoryField;
@@ -103,13 +104,17 @@ final class ManualChange {
 					.of(InventoryFields.S3_BUCKET, InventoryFields.S3_ENDPOINT, InventoryFields.EXTENSION_PACKAGES,
 							InventoryFields.PRELOAD_LIBRARIES, InventoryFields.LOGICAL_SLOTS)
 					.anyMatch(this::differs));
-		dangers.put("files", this.files.stream()
-			.anyMatch((path) -> !RELOADED.matcher(FileChange.onHost(path)).matches() || !this.running.has(path)));
+		dangers.put("files", this.files.stream().anyMatch((path) -> !canApply(path)));
 		return dangers.entrySet()
 			.stream()
 			.filter(Map.Entry::getValue)
 			.findFirst()
 			.map((danger) -> Message.of("unsafe", Message.of("unsafe." + danger.getKey())));
+	}
+
+	private boolean canApply(String path) {
+		String file = FileChange.onHost(path);
+		return RELOADED.matcher(file).matches() && (this.running.has(path) || Backups.DAILY_FILES.contains(file));
 	}
 
 	private boolean differs(InventoryField<?> field) {

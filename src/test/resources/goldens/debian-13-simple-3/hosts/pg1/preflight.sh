@@ -180,6 +180,7 @@ if [ ! -d "$claim" ]; then
 		/usr/local/lib/pg-ha/pg_ha/system.py \
 		/usr/local/lib/pg-ha/pg_ha/space.py \
 		/usr/local/lib/pg-ha/pg_ha/commits.py \
+		/usr/local/lib/pg-ha/pg_ha/pages.py \
 		/usr/local/lib/pg-ha/pg_ha/patroni.py \
 		/usr/local/lib/pg-ha/pg_ha/sites.py \
 		/usr/local/lib/pg-ha/pg_ha/strict.py \
@@ -217,6 +218,7 @@ if [ ! -d "$claim" ]; then
 		/etc/patroni_env.conf \
 		/etc/patroni/application_password \
 		/etc/patroni/superuser.sql \
+		/etc/patroni/damage.sql \
 		/etc/patroni/post_bootstrap.sh \
 		/usr/local/sbin/pg-ha-patroni-check \
 		/etc/patroni/config.yml \

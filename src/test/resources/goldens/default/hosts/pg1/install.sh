@@ -146,6 +146,7 @@ place /usr/local/lib/pg-ha/pg_ha/config.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/system.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/space.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/commits.py root root 644 '' ''
+place /usr/local/lib/pg-ha/pg_ha/pages.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/patroni.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/sites.py root root 644 '' ''
 place /usr/local/lib/pg-ha/pg_ha/strict.py root root 644 '' ''
@@ -195,6 +196,7 @@ place /etc/sysctl.d/60-pg-ha-postgresql.conf root root 644 '' 'restart:systemd-s
 place /etc/patroni_env.conf root root 600 '' ''
 place /etc/patroni/application_password root postgres 640 '' ''
 place /etc/patroni/superuser.sql root root 644 '' ''
+place /etc/patroni/damage.sql root root 644 '' ''
 place /etc/patroni/post_bootstrap.sh root root 755 '/bin/sh -n' ''
 place /usr/local/sbin/pg-ha-patroni-check root root 755 '/bin/sh -n' ''
 place /etc/patroni/config.yml root root 644 '/usr/local/sbin/pg-ha-patroni-check' 'reload:patroni.service'
@@ -235,6 +237,8 @@ place /etc/systemd/system/pgbackrest.service.d/pg-ha.conf root root 644 '' 'daem
 place /usr/local/sbin/pg-ha-may-fetch root root 755 '/bin/sh -n' ''
 place /usr/local/sbin/pg-ha-pgbackrest root root 755 '/bin/sh -n' ''
 place /usr/local/sbin/pg-ha-restore root root 755 '' ''
+place /etc/systemd/system/pg-ha-backup.service root root 644 '' 'daemon-reload'
+place /etc/systemd/system/pg-ha-backup.timer root root 644 '' 'daemon-reload'
 place /etc/systemd/system/pg-ha-backup-check.service root root 644 '' 'daemon-reload'
 place /etc/systemd/system/pg-ha-backup-check.timer root root 644 '' 'daemon-reload'
 place /usr/local/sbin/pg-ha-upgrade root root 755 '' ''
@@ -310,6 +314,7 @@ serve prometheus-node-exporter.service
 serve prometheus-postgres-exporter.service
 serve pg-ha-metrics.timer
 serve pgbackrest.service
+serve pg-ha-backup.timer
 serve pg-ha-backup-check.timer
 serve haproxy.service
 pg-ha-keep-vip

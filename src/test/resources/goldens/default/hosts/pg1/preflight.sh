@@ -182,6 +182,7 @@ if [ ! -d "$claim" ]; then
 		/usr/local/lib/pg-ha/pg_ha/system.py \
 		/usr/local/lib/pg-ha/pg_ha/space.py \
 		/usr/local/lib/pg-ha/pg_ha/commits.py \
+		/usr/local/lib/pg-ha/pg_ha/pages.py \
 		/usr/local/lib/pg-ha/pg_ha/patroni.py \
 		/usr/local/lib/pg-ha/pg_ha/sites.py \
 		/usr/local/lib/pg-ha/pg_ha/strict.py \
@@ -231,6 +232,7 @@ if [ ! -d "$claim" ]; then
 		/etc/patroni_env.conf \
 		/etc/patroni/application_password \
 		/etc/patroni/superuser.sql \
+		/etc/patroni/damage.sql \
 		/etc/patroni/post_bootstrap.sh \
 		/usr/local/sbin/pg-ha-patroni-check \
 		/etc/patroni/config.yml \
@@ -271,6 +273,8 @@ if [ ! -d "$claim" ]; then
 		/usr/local/sbin/pg-ha-may-fetch \
 		/usr/local/sbin/pg-ha-pgbackrest \
 		/usr/local/sbin/pg-ha-restore \
+		/etc/systemd/system/pg-ha-backup.service \
+		/etc/systemd/system/pg-ha-backup.timer \
 		/etc/systemd/system/pg-ha-backup-check.service \
 		/etc/systemd/system/pg-ha-backup-check.timer \
 		/usr/local/sbin/pg-ha-upgrade \

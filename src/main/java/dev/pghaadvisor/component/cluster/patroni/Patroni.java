@@ -53,6 +53,9 @@ public final class Patroni implements Component {
 	/** The SQL that exempts the superuser from the applications' limits. */
 	public static final String SUPERUSER = "/etc/patroni/superuser.sql";
 
+	/** The SQL that describes a member's damaged pages. */
+	public static final String DAMAGE = "/etc/patroni/damage.sql";
+
 	private static final String CHECK = "/usr/local/sbin/pg-ha-patroni-check";
 
 	@Override
@@ -100,6 +103,7 @@ public final class Patroni implements Component {
 				.secret("/etc/patroni_env.conf", "root", "root", "0600")
 				.secret("/etc/patroni/application_password", "root", "postgres", "0640")
 				.file(SUPERUSER, "superuser")
+				.file(DAMAGE, "damage")
 				.shellScript("/etc/patroni/post_bootstrap.sh", "postbootstrap")
 				.shellScript(CHECK, "validate")
 				.file("/etc/patroni/config.yml", "config",

@@ -177,8 +177,8 @@ postgresql:
   # Use half of the 1 Gbit/s between these hosts. The other half is left for etcd, replication and
   # applications.
   - max-rate: 60M
-  # pg_basebackup fails at a damaged page, which would leave a restored leader without replicas. The backups report
-  # such pages instead.
+  # pg_basebackup fails at a damaged page, which would leave a restored leader without replicas.
+  # pg-ha-backup.service checks the pages of each clone instead.
   - no-verify-checksums
   pgpass: /var/lib/postgresql/.pgpass-patroni
   # The superuser only connects through the socket, so it needs no password.

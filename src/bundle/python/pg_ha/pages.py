@@ -5,7 +5,7 @@ import os
 import re
 from pathlib import Path
 
-from pg_ha import config, patroni
+from pg_ha import config, logins
 from pg_ha.system import CommandFailure, Failure, become_postgres, sql, write
 
 DAMAGE = Path("/etc/patroni/damage.sql")
@@ -34,11 +34,7 @@ def own_damage() -> str:
 def is_damaged(address: str) -> bool:
     """Asks any member, as root. The role for pg_rewind can log in from the other members, and read the state files."""
     with contextlib.suppress(Failure, OSError):
-        login = patroni.settings()["postgresql"]["authentication"]["rewind"]
-        target = [f"host={address} user={login['username']} dbname=postgres connect_timeout=3"]
-        target += [f"{key}={login[key]}" for key in login if "ssl" in key]
-        os.environ["PGPASSWORD"] = patroni.environment()["PATRONI_REWIND_PASSWORD"]
-        return bool(sql(DAMAGE.read_text(encoding="utf-8"), "-d", " ".join(target)))
+        return bool(logins.log_in("rewind", address, DAMAGE.read_text(encoding="utf-8")))
     return False
 
 

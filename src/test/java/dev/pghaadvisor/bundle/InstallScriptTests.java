@@ -55,6 +55,16 @@ class InstallScriptTests {
 	}
 
 	@Test
+	void aChangeCanOnlyAddTheDailyUnitsFiles() throws IOException {
+		String lacking = "each_file() { $1 - - - %1$s; }; check_design %2$s; exit";
+		String timer = "/etc/systemd/system/pg-ha-backup.timer";
+		assertThat(run(Sample.DEFAULT_SCRIPT, lacking.formatted(timer, timer)).orThrow()).isEmpty();
+		assertThat(run(Sample.DEFAULT_SCRIPT, lacking.formatted(timer, "")).text()).contains("lacks files");
+		assertThat(run(Sample.DEFAULT_SCRIPT, lacking.formatted("/lacking", "/lacking")).text())
+			.contains("lacks files");
+	}
+
+	@Test
 	void onlyAnEarlyRestartCanLeaveAnotherOnePending() throws IOException {
 		String pending = "role() { echo replica; }; needs_no_restart() { false; }";
 		assertThat(run(Sample.DEFAULT_SCRIPT, pending, "restart", "replica", "early").orThrow()).isEqualTo("restart\n");

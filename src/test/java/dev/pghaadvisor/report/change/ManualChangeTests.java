@@ -63,6 +63,21 @@ class ManualChangeTests {
 		assertThat(output.text().strip()).endsWith("install.sh check /etc/patroni/patroni.yml");
 	}
 
+	@Test
+	void anEarlierReleasesMemberGetsTheDailyUnitButNoOtherNewFile() {
+		assertThat(commandsWithout("pg1/.*/pg-ha-(daily-backup|backup[.]\\w+)"))
+			.anyMatch((line) -> line.matches("(?s).* apply \\S*backup.service \\S*backup.timer \\S*daily-backup.*"));
+		assertThat(commandsWithout("pg1/.*/pg-ha-pgbackrest")).isEmpty();
+	}
+
+	private static List<String> commandsWithout(String files) {
+		Installed today = Installed
+			.of(ADVISOR.consult(Map.of("platform", "rhel-9", "backups", "host"), Map.of()).plan());
+		String checksums = today.checksums().replaceAll(".*  hosts/" + files + "\n", "");
+		return Changes.between(ADVISOR, new Installed(today.plan(), checksums, today.hostFiles()), today.plan())
+			.commands();
+	}
+
 	private Output run(String user, String failing) throws IOException {
 		List<String> commands = Changes
 			.between(ADVISOR, Installed.of(plan(user, Map.of("work_mem", "9MB"))),

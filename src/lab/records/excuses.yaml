@@ -83,3 +83,5 @@ clients 2027-01-04T23:16:20Z 10-list-of-proxies:
 large 2027-01-05T04:20:34Z 02-switch-over:
   cause: The test took the guide's first expire command, which now belongs to damaged pages and has a placeholder.
   fixed: "ef7fcdf4"
+previous-ansible 2027-01-05T12:55:18Z 00-set-up:
+  cause: The run was started with ansible-core 2.14, which the playbooks rightly refuse for hosts with Debian 13.

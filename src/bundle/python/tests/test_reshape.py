@@ -121,6 +121,8 @@ class PlanTests(unittest.TestCase):
         ]
         self.assertIsNone(reshape_host.candidate(result, found))
         self.assertEqual(reshape_host.candidate(result, found[:2]), "h3")
+        with mock.patch.object(reshape_host, "run", return_value="h3"):
+            self.assertEqual(reshape_host.candidate(result, found[:2]), "h2", "h3 has damaged pages")
 
     def test_a_promotion_leaves_nothing_to_restart(self):
         config = {"postgresql": {"parameters": {}}}

@@ -32,7 +32,7 @@ Take these steps as root:
        systemctl stop patroni && rm -r ${cluster.dataDir()} && systemctl start patroni
 
 @endif
-4. Run this on each host that had damage. It ends the report if no damaged page is left.
+4. Run this on ${cluster.single() ? "the server" : "each host that had damage"}. It ends the report if no damaged page is left.
 
        ${program} repaired${playbooks ? "" : " && systemctl reset-failed pg-ha-backup.service"}
 

@@ -6,7 +6,8 @@
 # Expires old backups if the new one is clean. Fails if it isn't, or if a backup is dated in the future.
 @endif
 @if(host.postgresql())
-# Fails while this member has damaged pages. ${backsUp ? "A replica takes no backup, and reads" : "Reads"} all pages on Sundays, and after a clone. Run as postgres:
+# ${backsUp ? "A replica takes no backup. It reads" : "Reads"} all of its ${backsUp ? "" : "member's "}pages on Sundays and after a clone.
+# Fails while this member has damaged pages. Run these commands as postgres:
 #   pg-ha-daily-backup check-pages   reads them now, and takes no backup
 #   pg-ha-daily-backup repaired      likewise, but first forgets the checksum failures that PostgreSQL has counted
 @endif

@@ -25,8 +25,9 @@ scan() {
 # A new copy of the data has no record, so each clone, restore and rewind is checked too. The rate of 100 MB/s leaves
 # the rest of the disk's bandwidth to queries.
 scan_if_due() {
-	[ "$(date +%u)" != 7 ] && [ -n "$(find $data/pg_stat_tmp -name pg_ha_damaged -mtime -7)" ] ||
+	if [ "$(date +%u)" = 7 ] || [ -z "$(find $data/pg_stat_tmp -name pg_ha_damaged -mtime -7)" ]; then
 		scan ', MAX_RATE 102400'
+	fi
 }
 
 require_clean_member() {

@@ -24,7 +24,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-from pg_ha import activity, commits, config, pages, patroni, sites, strict
+from pg_ha import activity, commits, config, logins, pages, patroni, sites, strict
 from pg_ha.patroni import Json, ask
 from pg_ha.system import RUNNING, Failure, become_postgres, dispatch, sql
 
@@ -209,11 +209,18 @@ def settled(seconds: str) -> None:
         time.sleep(2)
 
 
+def is_damaged(address: str) -> bool:
+    """Asks any member, as root. The role for pg_rewind can log in from the other members, and read the state files."""
+    with contextlib.suppress(Failure, OSError):
+        return bool(logins.log_in("rewind", address, pages.DAMAGE.read_text(encoding="utf-8")))
+    return False
+
+
 def without_damage(able: list[Json], leader: Json, wanted: str) -> list[Json]:
     """A damaged member only takes over from a damaged leader, and only if no clean one can."""
-    damaged = [member["name"] for member in able if pages.is_damaged(member["host"])]
+    damaged = [member["name"] for member in able if is_damaged(member["host"])]
     clean = [member for member in able if member["name"] not in damaged]
-    if not clean and pages.is_damaged(leader["host"]):
+    if not clean and is_damaged(leader["host"]):
         return able
     if not clean or wanted in damaged:
         raise Failure(f"{' and '.join(damaged)} can't take over, because of damaged pages. {pages.GUIDE}")
@@ -223,7 +230,7 @@ def without_damage(able: list[Json], leader: Json, wanted: str) -> list[Json]:
 def print_damaged() -> None:
     known = config.section("patroni")
     for name, address in zip(known.texts("members"), known.texts("addresses"), strict=True):
-        if pages.is_damaged(address):
+        if is_damaged(address):
             print(name)
 
 

@@ -5,7 +5,7 @@ import os
 import re
 from pathlib import Path
 
-from pg_ha import config, logins
+from pg_ha import config
 from pg_ha.system import CommandFailure, Failure, become_postgres, sql, write
 
 DAMAGE = Path("/etc/patroni/damage.sql")
@@ -29,13 +29,6 @@ def own_damage() -> str:
         if found := sql(DAMAGE.read_text(encoding="utf-8"), "-d", "postgres"):
             return f"{config.section('host').text('name')} has {found}. {GUIDE}."
     return ""
-
-
-def is_damaged(address: str) -> bool:
-    """Asks any member, as root. The role for pg_rewind can log in from the other members, and read the state files."""
-    with contextlib.suppress(Failure, OSError):
-        return bool(logins.log_in("rewind", address, DAMAGE.read_text(encoding="utf-8")))
-    return False
 
 
 def scan(options: str = "") -> None:

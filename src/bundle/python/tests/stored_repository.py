@@ -4,7 +4,7 @@ import json
 import time
 from typing import Any
 
-from pg_ha import archiver, repository
+from pg_ha import archiver, pages, repository
 from pg_ha.system import CommandFailure
 from support import HostTest
 
@@ -46,6 +46,7 @@ class RepositoryTest(HostTest):
         self.clashes: list[int] = []
         self.open_file = self.replace(archiver, "sql", return_value="000000020000000000000020")
         self.manifest = ""
+        self.own_damage = self.replace(pages, "own_damage", return_value="")
         self.commands: list[str] = []
         # Each command's last options.
         self.options: dict[str, tuple[str, ...]] = {}

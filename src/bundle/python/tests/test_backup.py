@@ -2,11 +2,12 @@
 
 import datetime
 import os
+import sys
 import time
 
 from pg_ha import backup, pages
 from pg_ha.repository import Repository
-from pg_ha.system import CommandFailure, Failure
+from pg_ha.system import CommandFailure, Failure, run
 from stored_repository import SUNDAY, SYSTEM, RepositoryTest
 
 
@@ -15,7 +16,9 @@ class BackupTests(RepositoryTest):
         super().setUp()
         self.replace(backup, "leads", return_value=True)
         self.sql = self.replace(backup, "sql", return_value=SYSTEM)
-        self.own_damage = self.replace(pages, "own_damage", return_value="")
+
+    def test_a_backup_host_only_needs_the_standard_library(self) -> None:
+        run(sys.executable, "-BSc", "import sys; sys.modules.update(yaml=None, psycopg2=None); import pg_ha.backup")
 
     def test_an_existing_stanza_is_not_created_again(self) -> None:
         backup.take("full")

@@ -6,7 +6,7 @@ from unittest import mock
 
 from support import HostTest
 
-from pg_ha import activity, cluster, pages, patroni
+from pg_ha import activity, cluster, patroni
 from pg_ha.system import Failure
 
 
@@ -31,7 +31,7 @@ class ClusterTests(HostTest):
         self.wal = {"received_location": 900, "replayed_location": 900}
         self.replace(cluster, "ask", side_effect=self.answer)
         self.damaged: set[str] = set()
-        self.replace(pages, "is_damaged", side_effect=lambda host: host in self.damaged)
+        self.replace(cluster, "is_damaged", side_effect=lambda host: host in self.damaged)
         self.titles = self.replace(activity, "titles", return_value={})
 
     def answer(self, path: str, host: str | None = None) -> dict[str, Any]:

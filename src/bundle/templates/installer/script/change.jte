@@ -3,7 +3,7 @@
 # Earlier releases only gave the daily unit to the hosts that take backups, so a change can add it.
 is_added() {
 	@if(cluster.addOns().backedUp())
-	case $1 in ${String.join(" | ", dev.pghaadvisor.component.addons.Backups.DAILY_FILES)}) return 0 ;; esac
+	case $1 in ${String.join(" | ", dev.pghaadvisor.bundle.ChangeCommands.ADDABLE)}) return 0 ;; esac
 	@endif
 	return 1
 }

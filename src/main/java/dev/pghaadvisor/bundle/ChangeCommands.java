@@ -21,6 +21,13 @@ import dev.pghaadvisor.bundle.view.Ssh;
 public record ChangeCommands(Ssh ssh, boolean sameFolder, boolean corrects, Map<String, List<String>> files,
 		String shared, List<String> restarts, List<String> members, int ttl, List<String> added) {
 
+	/**
+	 * The only files that a change can add to a host. Earlier releases only gave the
+	 * daily unit to the hosts that take backups.
+	 */
+	public static final List<String> ADDABLE = List.of("/usr/local/sbin/pg-ha-daily-backup",
+			"/etc/systemd/system/pg-ha-backup.service", "/etc/systemd/system/pg-ha-backup.timer");
+
 	/** Returns one shell command, so that the first failure stops the rest. */
 	public String chain() {
 		return Templates.render("installer/script/change_commands", Map.of("change", this))

@@ -15,7 +15,6 @@ import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import dev.pghaadvisor.bundle.ChangeCommands;
 import dev.pghaadvisor.bundle.view.Ssh;
-import dev.pghaadvisor.component.addons.Backups;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.inventory.InventoryField;
@@ -114,7 +113,7 @@ final class ManualChange {
 
 	private boolean canApply(String path) {
 		String file = FileChange.onHost(path);
-		return RELOADED.matcher(file).matches() && (this.running.has(path) || Backups.DAILY_FILES.contains(file));
+		return RELOADED.matcher(file).matches() && (this.running.has(path) || ChangeCommands.ADDABLE.contains(file));
 	}
 
 	private boolean differs(InventoryField<?> field) {

@@ -175,9 +175,6 @@ if [ ! -d "$claim" ]; then
 		/usr/local/lib/pg-ha/pg_ha/jobs.py \
 		/usr/local/lib/pg-ha/pg_ha/lost_wal.py \
 		/usr/local/lib/pg-ha/pg_ha/pages.py \
-		/usr/local/lib/pg-ha/pg_ha/logins.py \
-		/usr/local/lib/pg-ha/pg_ha/patroni.py \
-		/usr/local/lib/pg-ha/pg_ha/scram.py \
 		/usr/local/lib/pg-ha/pg_ha/sites.py \
 		/usr/local/sbin/pg-ha-serve \
 		/usr/local/sbin/pg-ha-guarded \

@@ -182,10 +182,10 @@ if [ ! -d "$claim" ]; then
 		/usr/local/lib/pg-ha/pg_ha/system.py \
 		/usr/local/lib/pg-ha/pg_ha/space.py \
 		/usr/local/lib/pg-ha/pg_ha/commits.py \
-		/usr/local/lib/pg-ha/pg_ha/pages.py \
 		/usr/local/lib/pg-ha/pg_ha/logins.py \
 		/usr/local/lib/pg-ha/pg_ha/patroni.py \
 		/usr/local/lib/pg-ha/pg_ha/scram.py \
+		/usr/local/lib/pg-ha/pg_ha/pages.py \
 		/usr/local/lib/pg-ha/pg_ha/sites.py \
 		/usr/local/lib/pg-ha/pg_ha/strict.py \
 		/usr/local/lib/pg-ha/pg_ha/session.py \

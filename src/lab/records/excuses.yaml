@@ -85,3 +85,7 @@ large 2027-01-05T04:20:34Z 02-switch-over:
   fixed: "ef7fcdf4"
 previous-ansible 2027-01-05T12:55:18Z 00-set-up:
   cause: The run was started with ansible-core 2.14, which the playbooks rightly refuse for hosts with Debian 13.
+  fixed: "f28595a4"
+previous-ansible 2027-01-05T13:06:36Z 01-new-files:
+  cause: The check of a member's pages made pg-ha-backup import PyYAML, which a backup host doesn't have.
+  fixed: "bcc1bb4b"

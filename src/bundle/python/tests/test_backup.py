@@ -2,11 +2,12 @@
 
 import datetime
 import os
+import sys
 import time
 
-from pg_ha import backup
+from pg_ha import backup, pages
 from pg_ha.repository import Repository
-from pg_ha.system import CommandFailure, Failure
+from pg_ha.system import CommandFailure, Failure, run
 from stored_repository import SUNDAY, SYSTEM, RepositoryTest
 
 
@@ -15,6 +16,9 @@ class BackupTests(RepositoryTest):
         super().setUp()
         self.replace(backup, "leads", return_value=True)
         self.sql = self.replace(backup, "sql", return_value=SYSTEM)
+
+    def test_a_backup_host_only_needs_the_standard_library(self) -> None:
+        run(sys.executable, "-BSc", "import sys; sys.modules.update(yaml=None, psycopg2=None); import pg_ha.backup")
 
     def test_an_existing_stanza_is_not_created_again(self) -> None:
         backup.take("full")
@@ -25,7 +29,7 @@ class BackupTests(RepositoryTest):
         self.created = False
         self.failures["stanza-create"] = [CommandFailure("unable to acquire lock", 50)] * 2
         backup.take(None)
-        self.assertEqual(self.commands, ["info", *["stanza-create"] * 3, "backup", "info"])
+        self.assertEqual(self.commands, ["info", *["stanza-create"] * 3, "backup", "info", "expire"])
 
     def test_other_errors_are_explained_and_not_retried(self) -> None:
         self.failures["backup"] = [CommandFailure("TLS error [1:167772427] wrong version number", 101)]
@@ -79,12 +83,52 @@ class BackupTests(RepositoryTest):
         self.assertRaisesRegex(Failure, "diff has damaged pages in base/5/16390, base/5/16393. See", backup.check)
         backup.take("diff")
         self.assertIn("damaged pages in base/5/16390", self.errors.getvalue())
-        self.assertEqual(self.options["backup"], ("--type=diff", "--no-expire-auto"))
+        self.assertRaisesRegex(Failure, "Nothing was deleted", backup.VERBS["prune"])
+        self.assertNotIn("expire", self.commands)
         self.add_backup("full", time.time())
         self.sql.side_effect = [SYSTEM, "0", SYSTEM]
         backup.check()
         backup.take("diff")
-        self.assertEqual(self.options["backup"], ("--type=diff",))
+        self.assertEqual(self.options["expire"], ())
+        backup.VERBS["prune"]()
+        self.assertIn("--repo1-retention-full=1", self.options["expire"])
+
+    def test_half_a_page_is_not_called_damage_but_expires_nothing(self) -> None:
+        self.add_backup("full", time.time(), error=True)
+        self.manifest = 'pg_data/base/5/16390={"checksum-page":false}\npg_data/base/5/16393={"checksum-page":false%s}'
+        self.assertRaisesRegex(Failure, "couldn't check base/5/16390, base/5/16393.*half a page", backup.check)
+        backup.take("full")
+        self.assertNotIn("expire", self.commands)
+        self.manifest %= ',"checksum-page-error":[1]'
+        self.assertRaisesRegex(Failure, "damaged pages in base/5/16393. See", backup.check)
+
+    def test_a_damaged_member_fails_the_check(self) -> None:
+        self.replace(backup, "status")
+        backup.check()
+        self.own_damage.return_value = "pg1 has damaged pages."
+        self.assertRaisesRegex(Failure, "pg1 has damaged pages", backup.check)
+
+    def test_the_first_of_the_damaged_backups_makes_a_check_of_the_pages_due(self) -> None:
+        scan = self.replace(pages, "scan_unless_since")
+        backup.VERBS["trace-damage"]()
+        scan.assert_not_called()
+        for ended in (SUNDAY + 50, SUNDAY + 60):
+            self.add_backup("diff", ended, error=True)
+        backup.VERBS["trace-damage"]()
+        scan.assert_called_once_with(SUNDAY + 50)
+
+    def test_each_member_that_takes_no_backups_checks_its_pages_weekly(self) -> None:
+        scan = self.replace(pages, "scan_unless_since")
+        backup.VERBS["pages"]()
+        scan.assert_not_called()
+        self.settings["backups"]["s3"] = False
+        backup.VERBS["pages"]()
+        self.assertEqual(time.strftime("%u %H:%M", time.localtime(scan.call_args.args[0])), "7 02:00")
+
+    def test_the_first_damaged_backup_expires_nothing(self) -> None:
+        self.replace(backup, "back_up", side_effect=lambda kind: self.add_backup(kind, time.time(), error=True))
+        backup.take("full")
+        self.assertNotIn("expire", self.commands)
 
     def test_a_backup_from_the_future_is_reported_and_leaves_one_backup_a_day(self) -> None:
         now = datetime.datetime.now()  # noqa: DTZ005

@@ -90,7 +90,7 @@ PostgreSQL stops, and Patroni ${cluster.plan().patroni().primaryStartTimeout() =
 - **Check, even while PostgreSQL is down:** `du -Dxah --threshold=50M ${cluster.platform().paths().home()} | sort -h | tail -n 20`.
 - **Fix:** enlarge the disk, or delete files outside `${cluster.dataDir()}`. The largest are often [copies from a restore or an upgrade](#the-disk-is-too-small-for-a-second-copy), and that section also releases ext4's reserved space. Never delete anything in `pg_wal`.
 - **If `pg_wal` is the largest folder,** check the replication slots once PostgreSQL is running again: `SELECT slot_name, active, wal_status, pg_size_pretty(pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)) AS keeps FROM pg_replication_slots`. Drop an unused slot with `SELECT pg_drop_replication_slot('NAME')`. If no slot is retaining much WAL, check `SELECT failed_count, last_failed_wal FROM pg_stat_archiver`. PostgreSQL keeps all WAL that it can't archive.
-- **If `pgsql_tmp` is,** a query is writing temporary files, and ending it deletes them. `temp_file_limit` ends such a query with an error. For the planned disk, a new cluster gets ${dev.pghaadvisor.plan.TemporaryFiles.limit(cluster.plan())} per process, except for `postgres`. To set a limit or to change it, add it to `postgresqlSettings`, as in [Change settings](OPERATIONS.md#change-settings).
+- **If `pgsql_tmp` is,** a query is writing temporary files, and ending it deletes them. `temp_file_limit` ends most such queries with an error, but parallel joins can use several times that limit, and temporary tables don't count. For the planned disk, a new cluster gets ${dev.pghaadvisor.plan.TemporaryFiles.limit(cluster.plan())} per process, except for `postgres`. To set a limit or to change it, add it to `postgresqlSettings`, as in [Change settings](OPERATIONS.md#change-settings).
 
 @if(!cluster.single())
 ### 9. The leader has failed and no replica takes over
@@ -114,6 +114,8 @@ A majority of etcd members are down.
 ${lines}
 
 @endfor
+
+@template.cluster.patroni.damaged_pages(cluster = cluster, heading = "###")
 
 ### The disk is too small for a second copy
 

@@ -103,13 +103,17 @@ final class ManualChange {
 					.of(InventoryFields.S3_BUCKET, InventoryFields.S3_ENDPOINT, InventoryFields.EXTENSION_PACKAGES,
 							InventoryFields.PRELOAD_LIBRARIES, InventoryFields.LOGICAL_SLOTS)
 					.anyMatch(this::differs));
-		dangers.put("files", this.files.stream()
-			.anyMatch((path) -> !RELOADED.matcher(FileChange.onHost(path)).matches() || !this.running.has(path)));
+		dangers.put("files", this.files.stream().anyMatch((path) -> !canApply(path)));
 		return dangers.entrySet()
 			.stream()
 			.filter(Map.Entry::getValue)
 			.findFirst()
 			.map((danger) -> Message.of("unsafe", Message.of("unsafe." + danger.getKey())));
+	}
+
+	private boolean canApply(String path) {
+		String file = FileChange.onHost(path);
+		return RELOADED.matcher(file).matches() && (this.running.has(path) || ChangeCommands.ADDABLE.contains(file));
 	}
 
 	private boolean differs(InventoryField<?> field) {

@@ -5,13 +5,15 @@ import java.util.List;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
- * A predicted outage, in seconds.
+ * A predicted outage, in seconds. The API schema keeps the name that earlier releases
+ * used.
  *
  * @param runs the runs measured with exactly these settings
  * @param lanes expected client timelines
  * @param figures the times that are shown
  * @param waitsForRewind whether an unbounded outage ends without a repair
  */
+@Schema(name = "Span")
 public record Outage(String scenario, String title, double best, double expected, double worst, boolean unbounded,
 		String clientSees, String how, String evidence, String recording, List<Run> runs, List<Expected> lanes,
 		Figures figures, boolean waitsForRewind) {

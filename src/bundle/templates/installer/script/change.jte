@@ -29,7 +29,7 @@ check_change() {
 
 # Our drop-ins show which roles this host has. An interrupted installation has only some of them, but runs nothing.
 refuse_other_layout() {
-	installed= wanted= running=
+	installed='' wanted='' running=''
 	for service in etcd patroni haproxy keepalived; do
 		case " $services " in *" $service "*) wanted="$wanted $service" ;; esac
 		[ -e /etc/systemd/system/$service.service.d/pg-ha.conf ] || continue

@@ -105,8 +105,8 @@ enum Check {
 			python3 -B -W error -c "import $(echo "${1#*/lib/pg-ha/}" | sed 's/[.]py$//; s,/,.,')"
 			""", "def broken(:\n"),
 
-	/** Runs the file on a new server, whose superuser must then have no timeout. */
-	SQL("hosts/.*/patroni/superuser\\.sql", """
+	/** Runs the file on a new server, which must then have no damage, or no timeout. */
+	SQL("hosts/.*/patroni/(damage|superuser)\\.sql", """
 			bin=$(ls -d /usr/lib/postgresql/*/bin | tail -n 1)
 			data=$(mktemp -d)
 			chown postgres "$data"
@@ -115,8 +115,11 @@ enum Check {
 			as "$bin/initdb" -N -A trust "$data" >/dev/null
 			as "$bin/pg_ctl" -s -D "$data" -l "$data/log" -o "-k $data -h '' -c statement_timeout=1h" start
 			trap 'as "$bin/pg_ctl" -s -D "$data" -m immediate stop; rm -r "$data"' EXIT
-			as "$bin/psql" -Xq -h "$data" -v ON_ERROR_STOP=1 <"$1" >/dev/null
-			[ "$(as "$bin/psql" -XAt -h "$data" -c 'SHOW statement_timeout')" = 0 ]
+			said=$(as "$bin/psql" -XqAt -h "$data" -v ON_ERROR_STOP=1 <"$1")
+			case $1 in
+			*/damage.sql) [ -z "$said" ] ;;
+			*) [ "$(as "$bin/psql" -XAt -h "$data" -c 'SHOW statement_timeout')" = 0 ] ;;
+			esac
 			""", "SELCT 1;\n"),
 
 	TOML("hosts/.*\\.toml", "python3 -c 'import sys, tomllib; tomllib.load(open(sys.argv[1], \"rb\"))' \"$1\"",

@@ -6,8 +6,7 @@ import java.util.Optional;
 import dev.pghaadvisor.rules.Design;
 
 /**
- * Whether a request is for a new cluster or for a recorded one. Whoever reads the request
- * decides that once, with {@link #read}.
+ * A request for a new cluster or a recorded one. {@link #read} decides which, once.
  */
 public sealed interface AskedCluster {
 

@@ -2,7 +2,9 @@
 // leaves the browser.
 (() => {
   const KEY = 'reports';
-  const MOST = 8;
+  const DELETING = 'deleting';
+  // The browser's own reports are never dropped, because nothing else lists them.
+  const MOST_VIEWED = 8;
 
   const read = () => {
     try {
@@ -14,8 +16,9 @@
   };
 
   const write = (reports) => {
+    const dropped = reports.filter((report) => report.mine === false).slice(MOST_VIEWED);
     try {
-      localStorage.setItem(KEY, JSON.stringify(reports.slice(0, MOST)));
+      localStorage.setItem(KEY, JSON.stringify(reports.filter((report) => !dropped.includes(report))));
     } catch {
       // Storage is disabled, so the list stays empty.
     }
@@ -24,12 +27,16 @@
   const others = read().filter((report) => report.path !== location.pathname);
   const shown = document.querySelector('[data-report]');
   if (shown) {
-    const title = [shown.dataset.purpose, document.title.replace(/ · [^·]*$/, '')].filter(Boolean).join(' · ');
+    const title = [shown.dataset.purpose, document.title].filter(Boolean).join(' · ');
     const setup = [...document.querySelectorAll('.setup > *')].map((part) => part.textContent).join(', ');
-    write([{ path: location.pathname, title, setup, created: document.querySelector('time').dateTime }, ...others]);
-    document.querySelector('form.end')?.addEventListener('submit', () => write(others));
+    const mine = shown.dataset.mine === 'true' || read().some((report) => report.path === location.pathname && report.mine);
+    write([{ path: location.pathname, title, setup, created: shown.dataset.created, mine, revision: shown.dataset.revision === 'true' }, ...others]);
+    // A deletion can fail, so only the page that confirms it removes the entry.
+    document.querySelector('#delete')?.addEventListener('submit', () => sessionStorage.setItem(DELETING, location.pathname));
   } else if (document.querySelector('[data-gone]')) {
     write(others);
+  } else if (document.querySelector('[data-deleted]')) {
+    write(others.filter((report) => report.path !== sessionStorage.getItem(DELETING)));
   }
 
   const seen = document.querySelector('#seen');
@@ -41,7 +48,7 @@
       const line = document.createElement('li');
       // Entries of earlier releases only have a title.
       const created = report.created && new Date(report.created).toLocaleString(document.documentElement.lang, { dateStyle: 'medium', timeStyle: 'medium' });
-      const about = Object.assign(document.createElement('small'), { className: 'from', textContent: [created, report.setup].filter(Boolean).join(' · ') });
+      const about = Object.assign(document.createElement('small'), { className: 'from', textContent: [report.mine && seen.dataset.mine, report.revision && seen.dataset.revision, created, report.setup].filter(Boolean).join(' · ') });
       line.append(link, about);
       seen.querySelector('ul').append(line);
     }

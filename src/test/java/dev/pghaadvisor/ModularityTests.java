@@ -1,11 +1,7 @@
 package dev.pghaadvisor;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -23,7 +19,6 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
@@ -94,7 +89,7 @@ class ModularityTests {
 			.resideInAnyPackage("..view", "..machines", "..offers", "..failures", "..drawing", "..reasons", "..verdict")
 			.should()
 			.dependOnClassesThat()
-			.resideInAnyPackage("..document", "..earlier", "gg.jte..", "org.thymeleaf..")
+			.resideInAnyPackage("..document", "gg.jte..", "org.thymeleaf..")
 			.check(classes("report"));
 	}
 
@@ -137,23 +132,6 @@ class ModularityTests {
 					|| access.getTargetOwner().isEquivalentTo(Nodes.class) && access.getName().startsWith("survives")))
 			.check(new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
 				.importPackages("dev.pghaadvisor.report"));
-	}
-
-	@Test
-	void onlyTheEarlierPackageAndItsLayoutsKnowASchema() throws IOException {
-		ArchRuleDefinition.noClasses()
-			.that()
-			.resideOutsideOfPackage("..report.earlier")
-			.should()
-			.callMethod(ReportView.class, "schema")
-			.check(classes(""));
-		Path templates = Path.of("src/main/resources/templates");
-		try (Stream<Path> files = Files.walk(templates)) {
-			assertThat(files.filter(Files::isRegularFile)
-				.filter((file) -> !file.startsWith(templates.resolve("report/earlier")))).isNotEmpty()
-				.allSatisfy((file) -> assertThat(Files.readString(file)).as("%s", file)
-					.doesNotContain("schema()", "frozen.", "report/earlier"));
-		}
 	}
 
 	@Test

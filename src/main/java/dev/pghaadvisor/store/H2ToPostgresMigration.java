@@ -27,7 +27,7 @@ final class H2ToPostgresMigration {
 	private static final int AT_ONCE = 100;
 
 	private static final String COLUMNS = "token, deletion_sha256, created, deleted, rules_version, generator_version, "
-			+ "answers, inventory, snapshot, artifact_sha256, configs_sha256, small_zip, entered";
+			+ "answers, inventory, snapshot, artifact_sha256, configs_sha256, small_zip, entered, pages";
 
 	private static final String READ = "select " + COLUMNS
 			+ ", whole.bytes as artifact_bytes, small.bytes as configs_bytes from report "
@@ -39,7 +39,7 @@ final class H2ToPostgresMigration {
 			+ "where not exists (select 1 from report where token = ?) on conflict do nothing";
 
 	private static final String INSERT_REPORT = "insert into report (" + COLUMNS
-			+ ") values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing";
+			+ ") values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing";
 
 	private final DataSource goal;
 
@@ -107,7 +107,7 @@ final class H2ToPostgresMigration {
 				zip.executeUpdate();
 			}
 		}
-		for (int column = 1; column <= 13; column++) {
+		for (int column = 1; column <= 14; column++) {
 			report.setObject(column, row.getObject(column));
 		}
 		return report.executeUpdate();

@@ -53,6 +53,8 @@ class ReportRow implements Persistable<String> {
 	@Column(length = MAX_CHARACTERS)
 	private @Nullable String entered;
 
+	private byte @Nullable [] pages;
+
 	@Transient
 	private boolean stored;
 
@@ -133,6 +135,14 @@ class ReportRow implements Persistable<String> {
 
 	void addEntered(String json) {
 		this.entered = json;
+	}
+
+	byte @Nullable [] pages() {
+		return this.pages;
+	}
+
+	void addPages(byte[] zip) {
+		this.pages = zip;
 	}
 
 	void addSmallZip(String json, @Nullable String sha256) {

@@ -25,7 +25,8 @@ interface ReportRows extends JpaRepository<ReportRow, String> {
 	 */
 	@Modifying
 	@NativeQuery("update report set deleted = true, answers = null, inventory = null, snapshot = null, "
-			+ "artifact_sha256 = null, configs_sha256 = null, small_zip = null, entered = null where token = :token and deleted = false")
+			+ "artifact_sha256 = null, configs_sha256 = null, small_zip = null, entered = null, pages = null "
+			+ "where token = :token and deleted = false")
 	int erase(String token);
 
 	/**

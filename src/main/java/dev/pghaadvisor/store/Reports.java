@@ -1,10 +1,12 @@
 package dev.pghaadvisor.store;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -13,8 +15,7 @@ import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.report.ReportWriter;
-import dev.pghaadvisor.report.change.EarlierReport;
-import dev.pghaadvisor.report.earlier.EarlierReports;
+import dev.pghaadvisor.report.document.SharedPages;
 import dev.pghaadvisor.report.view.ClusterChange;
 import dev.pghaadvisor.report.view.CoverPage;
 import dev.pghaadvisor.report.view.ReportView;
@@ -39,6 +40,10 @@ public class Reports {
 
 	private final ReportWriter writer;
 
+	private final SharedPages pages;
+
+	private final Turns turns = new Turns(Duration.ofMinutes(1));
+
 	private final ReportRows rows;
 
 	private final Artifacts artifacts;
@@ -49,9 +54,10 @@ public class Reports {
 
 	private final @Nullable Capacity capacity;
 
-	Reports(ReportWriter writer, ReportRows rows, Artifacts artifacts, TransactionTemplate transaction, Clock clock,
-			@Nullable Capacity capacity) {
+	Reports(ReportWriter writer, SharedPages pages, ReportRows rows, Artifacts artifacts,
+			TransactionTemplate transaction, Clock clock, @Nullable Capacity capacity) {
 		this.writer = writer;
+		this.pages = pages;
 		this.rows = rows;
 		this.artifacts = artifacts;
 		this.transaction = transaction;
@@ -86,13 +92,16 @@ public class Reports {
 
 	private Created create(Recommendation recommendation, boolean withAddresses, CoverPage cover,
 			Map<String, String> entered, @Nullable ClusterChange change) {
+		ClusterPlan plan = recommendation.plan();
+		Supplier<Created> inTurn = () -> this.turns.take((plan != null) ? plan.hosts().size() : 0,
+				() -> store(recommendation, withAddresses, cover, entered, change));
 		Capacity capacity = this.capacity;
 		if (capacity == null) {
-			return store(recommendation, withAddresses, cover, entered, change);
+			return inTurn.get();
 		}
 		capacity.take();
 		try {
-			return store(recommendation, withAddresses, cover, entered, change);
+			return inTurn.get();
 		}
 		catch (RuntimeException ex) {
 			capacity.release();
@@ -117,6 +126,7 @@ public class Reports {
 				view, JSON.writeValueAsString(shared.settled()),
 				(inventory != null) ? JSON.writeValueAsString(inventory) : null, JSON.writeValueAsString(view),
 				(artifact != null) ? artifact.getId() : null);
+		row.addPages(ZipContents.pack("pages", this.pages.write(view, row.created())));
 		row.addEntered(JSON.writeValueAsString(entered));
 		row.addSmallZip(JSON.writeValueAsString(smallZip), (configs != null) ? configs.getId() : null);
 		store(row, Stream.concat(Stream.ofNullable(artifact), Stream.ofNullable(configs)).distinct().toList());
@@ -156,11 +166,6 @@ public class Reports {
 			throw new IllegalStateException("The stored zip " + sha256 + " is damaged");
 		}
 		return new StoredFiles(zip);
-	}
-
-	/** Loads a report with its files, for re-evaluation against the current rules. */
-	public EarlierReport earlier(StoredReport report) {
-		return new EarlierReport(report.view(), report.answers(), report.inventory(), files(report).byPath());
 	}
 
 	/** Deletes a report if the deletion token matches. */
@@ -259,10 +264,11 @@ public class Reports {
 			return new Lookup.Deleted();
 		}
 		return new Lookup.Found(new StoredReport(row.getId(), row.created(), row.rulesVersion(), row.generatorVersion(),
-				EarlierReports.read(snapshot), strings(answers), inventory(row.inventory()), row.artifactSha256(),
-				row.configsSha256(),
+				new Snapshot(JSON.readTree(snapshot)), strings(answers), inventory(row.inventory()),
+				row.artifactSha256(), row.configsSha256(),
 				(row.smallZip() != null) ? JSON.readValue(row.smallZip(), SmallZip.class) : SmallZip.NONE,
-				strings(Objects.requireNonNullElse(row.entered(), "{}"))));
+				strings(Objects.requireNonNullElse(row.entered(), "{}")),
+				Optional.ofNullable(row.pages()).map(StoredFiles::new).orElse(StoredFiles.NONE)));
 	}
 
 	private static @Nullable Map<String, Object> inventory(@Nullable String json) {

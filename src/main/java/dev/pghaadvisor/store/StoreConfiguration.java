@@ -1,15 +1,18 @@
 package dev.pghaadvisor.store;
 
+import java.io.File;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.time.OffsetDateTime;
 import java.util.Objects;
+import java.util.Optional;
 
 import javax.sql.DataSource;
 
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.report.document.SharedPages;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.annotation.Value;
@@ -33,24 +36,35 @@ class StoreConfiguration {
 	@Bean
 	FlywayMigrationStrategy migrateIfReadable(@Value("${spring.datasource.url:}") String url) {
 		return (flyway) -> {
-			if (url.startsWith(H2_FILE)) {
-				ReadableStore.require(url.substring(H2_FILE.length()).split(";", 2)[0]);
-			}
+			embedded(url).ifPresent(ReadableStore::require);
 			flyway.migrate();
 		};
 	}
 
+	/** This name replaces Spring Boot's check of the working directory. */
+	@Bean
+	StoreDisk diskSpaceHealthIndicator(@Value("${spring.datasource.url:}") String url) {
+		return new StoreDisk(embedded(url).map((path) -> new File(path + ".mv.db")).orElse(null));
+	}
+
+	/** The path of an embedded store, without its extension. */
+	private static Optional<String> embedded(String url) {
+		return url.startsWith(H2_FILE) ? Optional.of(url.substring(H2_FILE.length()).split(";", 2)[0])
+				: Optional.empty();
+	}
+
 	/** Detects a read-only store at startup. */
 	@Bean
-	Reports reports(ReportWriter writer, ReportRows rows, Artifacts artifacts, PlatformTransactionManager transactions,
-			DataSource store, @Nullable Capacity capacity) throws SQLException {
+	Reports reports(ReportWriter writer, SharedPages pages, ReportRows rows, Artifacts artifacts,
+			PlatformTransactionManager transactions, DataSource store, @Nullable Capacity capacity)
+			throws SQLException {
 		try (Connection connection = store.getConnection()) {
 			if (connection.isReadOnly()) {
 				throw new SQLException("The store is read-only.", null, StoreFailure.READ_ONLY);
 			}
 			TransactionTemplate transaction = connection.getMetaData().getDatabaseProductName().equals("H2")
 					? new OnDisk(transactions, store) : new TransactionTemplate(transactions);
-			return new Reports(writer, rows, artifacts, transaction, Clock.systemUTC(), capacity);
+			return new Reports(writer, pages, rows, artifacts, transaction, Clock.systemUTC(), capacity);
 		}
 	}
 

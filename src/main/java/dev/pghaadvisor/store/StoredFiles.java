@@ -1,12 +1,13 @@
 package dev.pghaadvisor.store;
 
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
  * The files stored with a report.
  *
- * @param zip the exact bytes of the download, or empty if the report has no files
+ * @param zip the exact bytes that were stored, or empty if there are no files
  */
 public record StoredFiles(byte[] zip) {
 
@@ -19,6 +20,11 @@ public record StoredFiles(byte[] zip) {
 	/** The files, keyed by path within the zip's folder. */
 	public SortedMap<String, byte[]> byPath() {
 		return isEmpty() ? Collections.emptySortedMap() : ZipContents.files(this.zip);
+	}
+
+	/** One text file, without unpacking the others. */
+	public Optional<String> text(String path) {
+		return isEmpty() ? Optional.empty() : ZipContents.text(this.zip, path);
 	}
 
 	/** Name of the download, or empty if there is none. */

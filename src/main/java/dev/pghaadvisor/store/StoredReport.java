@@ -5,7 +5,6 @@ import java.util.Map;
 
 import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.plan.shape.BundleKind;
-import dev.pghaadvisor.report.view.ReportView;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param created when the report was stored
  * @param rulesVersion version of the rules that produced the report
  * @param generatorVersion version of the application that produced the report
- * @param view the report's content, which never changes
+ * @param snapshot the report's JSON, which never changes
  * @param answers the answers as given, including "not sure"
  * @param inventory the inventory in the API's format, or null if the advice was blocked
  * @param artifact the zip with the report's files (see {@link Reports#files}), or null if
@@ -24,10 +23,12 @@ import org.jspecify.annotations.Nullable;
  * @param smallZip what to say about that zip before its download
  * @param entered the form fields that the user filled in, or empty if the report doesn't
  * know them
+ * @param pages the finished pages, which older reports lack
  */
-public record StoredReport(String token, Instant created, String rulesVersion, String generatorVersion, ReportView view,
-		Map<String, String> answers, @Nullable Map<String, Object> inventory, @Nullable String artifact,
-		@Nullable String configs, SmallZip smallZip, Map<String, String> entered) {
+public record StoredReport(String token, Instant created, String rulesVersion, String generatorVersion,
+		Snapshot snapshot, Map<String, String> answers, @Nullable Map<String, Object> inventory,
+		@Nullable String artifact, @Nullable String configs, SmallZip smallZip, Map<String, String> entered,
+		StoredFiles pages) {
 
 	public boolean hasFiles() {
 		return this.artifact != null;

@@ -1,17 +1,51 @@
 package dev.pghaadvisor.store;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
 
-/** Reads a stored zip so that a preview shows the exact bytes of the download. */
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+
+/** Packs and reads the stored zips, each of which has one top-level folder. */
 final class ZipContents {
 
 	private ZipContents() {
+	}
+
+	static byte[] pack(String folder, Map<String, String> texts) {
+		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+		try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+			for (Map.Entry<String, String> text : texts.entrySet()) {
+				zip.putNextEntry(new ZipEntry(folder + "/" + text.getKey()));
+				zip.write(text.getValue().getBytes(StandardCharsets.UTF_8));
+			}
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		return bytes.toByteArray();
+	}
+
+	static Optional<String> text(byte[] zip, String path) {
+		try (ZipFile files = ZipFile.builder().setByteArray(zip).get()) {
+			ZipArchiveEntry entry = files.getEntry(folder(zip) + "/" + path);
+			return (entry != null)
+					? Optional.of(new String(files.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8))
+					: Optional.empty();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("A stored zip can't be read", ex);
+		}
 	}
 
 	/** The files, keyed by path within the zip's folder. */

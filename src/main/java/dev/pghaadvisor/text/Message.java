@@ -2,13 +2,11 @@ package dev.pghaadvisor.text;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A sentence that is rendered when it is shown. Its English is stored too, so that a
- * report keeps its wording and outlives the key.
+ * A sentence that is rendered in the reader's language when it is shown.
  *
  * @param key the key in {@link Messages}, or empty if only the English is known
  * @param arguments strings, numbers and other messages
@@ -19,7 +17,7 @@ public record Message(String key, List<Object> arguments, String english) {
 	public static final Message NONE = plain("");
 
 	public Message {
-		arguments = arguments.stream().map(Message::argument).toList();
+		arguments = List.copyOf(arguments);
 	}
 
 	/**
@@ -48,7 +46,7 @@ public record Message(String key, List<Object> arguments, String english) {
 		return list;
 	}
 
-	/** A sentence without a key, as older reports store it. */
+	/** A sentence without a key. */
 
 	public static Message plain(String english) {
 		return new Message("", List.of(), english);
@@ -57,16 +55,6 @@ public record Message(String key, List<Object> arguments, String english) {
 	/** Appends another sentence. Either can be {@link #NONE}. */
 	public Message then(Message next) {
 		return this.english.isEmpty() ? next : next.english.isEmpty() ? this : of("sentences", this, next);
-	}
-
-	/** JSON returns a nested message as a map, and a small number as an integer. */
-	private static Object argument(Object given) {
-		if (given instanceof Long number && number == number.intValue()) {
-			return number.intValue();
-		}
-		return (given instanceof Map<?, ?> map && map.get("arguments") instanceof List<?> nested)
-				? new Message(String.valueOf(map.get("key")), List.copyOf(nested), String.valueOf(map.get("english")))
-				: given;
 	}
 
 	/** Renders the sentence, or returns empty if the key doesn't exist. */

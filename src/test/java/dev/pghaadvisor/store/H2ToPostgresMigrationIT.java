@@ -1,13 +1,13 @@
 package dev.pghaadvisor.store;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Map;
 
 import javax.sql.DataSource;
 
@@ -46,8 +46,7 @@ class H2ToPostgresMigrationIT {
 		String store = folder.resolve("store").toString();
 		String url = "jdbc:h2:file:" + store;
 		Flyway.configure().dataSource(url, "sa", "").load().migrate();
-		String snapshot = Files.readString(Path.of("src/test/resources/stored/schema-2.json"));
-		fill(url, snapshot);
+		fill(url, "{\"headline\": \"Größe\"}");
 		H2ToPostgresMigration move = new H2ToPostgresMigration(this.postgres, this.reports);
 		// PostgreSQL rejects this character, so the first attempt fails here.
 		change(url, "update report set inventory = char(0) where token = '" + token(REPORTS - 10) + "'");
@@ -56,8 +55,11 @@ class H2ToPostgresMigrationIT {
 
 		assertThat(move.from(store)).isPositive().isLessThan(REPORTS);
 		for (int number = 0; number < REPORTS; number++) {
-			assertThat(this.reports.find(token(number))).isInstanceOfSatisfying(Lookup.Found.class,
-					(found) -> assertThat(this.reports.files(found.report()).zip()).isEqualTo(ZIP));
+			assertThat(this.reports.find(token(number))).isInstanceOfSatisfying(Lookup.Found.class, (found) -> {
+				assertThat(this.reports.files(found.report()).zip()).isEqualTo(ZIP);
+				assertThat(found.report().snapshot().headline()).isEqualTo("Größe");
+				assertThat(found.report().pages().text("de/report.html")).hasValue("Bericht");
+			});
 		}
 
 		// Reports deleted from either store stay deleted.
@@ -87,7 +89,7 @@ class H2ToPostgresMigrationIT {
 				PreparedStatement artifact = h2.prepareStatement("insert into artifact values (?, ?)");
 				PreparedStatement report = h2.prepareStatement(
 						"insert into report (token, deletion_sha256, created, deleted, rules_version, generator_version, answers, "
-								+ "inventory, snapshot, artifact_sha256) values (?, 'none', now(), false, 'aaaa', '0.1.0', '{}', null, ?, ?)")) {
+								+ "inventory, snapshot, artifact_sha256, pages) values (?, 'none', now(), false, 'aaaa', '0.1.0', '{}', null, ?, ?, ?)")) {
 			artifact.setString(1, Token.sha256(ZIP));
 			artifact.setBytes(2, ZIP);
 			artifact.executeUpdate();
@@ -95,6 +97,7 @@ class H2ToPostgresMigrationIT {
 				report.setString(1, token(number));
 				report.setString(2, snapshot);
 				report.setString(3, Token.sha256(ZIP));
+				report.setBytes(4, ZipContents.pack("pages", Map.of("de/report.html", "Bericht")));
 				report.executeUpdate();
 			}
 		}

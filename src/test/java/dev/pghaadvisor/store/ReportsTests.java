@@ -9,6 +9,7 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.report.ReportWriter;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -41,7 +42,9 @@ class ReportsTests {
 		Recommendation recommendation = Recommendations.full();
 		Created created = this.reports.create(recommendation, true);
 		StoredReport report = found(created.token());
-		assertThat(report.view()).isEqualTo(this.writer.view(recommendation));
+		assertThat(report.snapshot().json())
+			.hasToString(JsonMapper.shared().writeValueAsString(this.writer.view(recommendation)));
+		assertThat(report.pages().byPath()).containsOnlyKeys("en/report.html", "en/details.html");
 		assertThat(report.answers()).isEqualTo(recommendation.settled());
 		assertThat(zip(report)).isEqualTo(this.writer.bundle(recommendation).zip());
 	}
@@ -105,7 +108,9 @@ class ReportsTests {
 		Recommendation mine = this.advisor.consult(Recommendations.MONITORING,
 				Map.of("cluster", "my-secret-name", "applicationCidrs", List.of("198.51.100.0/24")));
 		StoredReport report = found(this.reports.create(mine, false).token());
-		assertThat(report.view().toString()).doesNotContain("my-secret-name");
+		assertThat(report.snapshot().toString()).doesNotContain("my-secret-name");
+		assertThat(report.pages().byPath().values()).isNotEmpty()
+			.allSatisfy((page) -> assertThat(page).asString().doesNotContain("my-secret-name"));
 		assertThat(String.valueOf(report.inventory())).doesNotContain("my-secret-name", "198.51.100");
 		Recommendation example = this.advisor.consult(Recommendations.MONITORING, Map.of());
 		assertThat(zip(report)).isEqualTo(this.writer.bundle(example).zip());
@@ -114,7 +119,7 @@ class ReportsTests {
 	@Test
 	void sharingWithRealAddressesKeepsThem() {
 		Recommendation mine = this.advisor.consult(Recommendations.MONITORING, Map.of("cluster", "my-name"));
-		assertThat(found(this.reports.create(mine, true).token()).view().cluster()).isEqualTo("my-name");
+		assertThat(found(this.reports.create(mine, true).token()).snapshot().name()).isEqualTo("my-name");
 	}
 
 	@Test
@@ -123,7 +128,7 @@ class ReportsTests {
 		assertThat(report.hasFiles()).isFalse();
 		assertThat(this.reports.files(report).isEmpty()).isTrue();
 		assertThat(report.inventory()).isNull();
-		assertThat(report.view().blockers()).isNotEmpty();
+		assertThat(report.snapshot().json().path("blockers")).isNotEmpty();
 	}
 
 	@Test

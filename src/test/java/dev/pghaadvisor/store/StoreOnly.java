@@ -4,6 +4,8 @@ import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.report.document.Documents;
+import dev.pghaadvisor.report.document.SharedPages;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
@@ -44,6 +46,11 @@ class StoreOnly {
 	@Bean
 	ReportWriter reportWriter(Advisor advisor) {
 		return new ReportWriter(advisor);
+	}
+
+	@Bean
+	SharedPages sharedPages() {
+		return new Documents().inEnglish();
 	}
 
 }

@@ -3,6 +3,7 @@ package dev.pghaadvisor.web;
 import java.util.List;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +90,47 @@ class SharingIT extends BrowserTest {
 
 		assertThat(page.innerText("#seen ul:visible")).containsSubsequence("Billing", "3 database hosts", "<b>Shop</b>")
 			.containsPattern("\\d:\\d\\d:\\d\\d");
+	}
+
+	@Test
+	void yourReportsKeepYourOwnMarkRevisionsAndOutliveAFailedDeletion() {
+		Page page = open(desktop());
+		page.navigate("/advice");
+		shareFromHere(page);
+		String first = page.url();
+		page.evaluate("localStorage.reports = JSON.stringify([...Array(20).keys()]"
+				+ ".map((one) => ({path: '/r/' + one, title: 'Viewed', mine: false})).concat(JSON.parse(localStorage.reports)))");
+		revise(page);
+		shareFromHere(page);
+		page.route("**/delete", (route) -> route.fulfill(new Route.FulfillOptions().setBody("Not now")));
+		delete(page);
+		page.unroute("**/delete");
+
+		page.navigate("/");
+		assertThat(page.locator("#seen li").allInnerTexts()).hasSize(10)
+			.filteredOn((line) -> line.contains("Shared by you"))
+			.map((line) -> line.contains("Revision"))
+			.containsExactly(true, false);
+
+		page.navigate(first);
+		delete(page);
+		page.navigate("/");
+		assertThat(page.locator("#seen li").count()).isEqualTo(9);
+	}
+
+	@Test
+	void onAPhoneTheAuthorSeesTheVerdictOnTheFirstScreen() {
+		Page page = open(phone());
+		page.navigate("/advice");
+		shareFromHere(page);
+		var verdict = page.locator("#verdict").boundingBox();
+		assertThat(verdict.y + verdict.height).isLessThan(page.viewportSize().height);
+	}
+
+	private static void delete(Page page) {
+		page.click(".delete > summary");
+		page.click(".delete button");
+		page.waitForURL("**/delete*");
 	}
 
 	private Page withOwnHosts() {

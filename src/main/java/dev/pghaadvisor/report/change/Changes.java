@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -137,10 +136,9 @@ public final class Changes {
 	}
 
 	private static List<ClusterChange.ChangedValue> inputs(Advisor advisor, SiteChange change) {
-		return Stream.concat(
-				Differences.between(UnaryOperator.identity(), answers(change.then()), answers(change.now())).stream(),
-				Differences.between(UnaryOperator.identity(), inventory(change.then()), inventory(change.now()))
-					.stream())
+		return Stream
+			.concat(Differences.between(answers(change.then()), answers(change.now())).stream(),
+					Differences.between(inventory(change.then()), inventory(change.now())).stream())
 			// The router ID follows the VIP, unless it is entered.
 			.filter((one) -> !(one.what().equals("virtualRouterId")
 					&& change.differs((plan) -> plan.inventory().find(InventoryFields.VIP).map(Vip::address))))

@@ -2,7 +2,6 @@ package dev.pghaadvisor.report.change;
 
 import java.util.List;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 
 import dev.pghaadvisor.plan.settings.KnownSetting;
 import dev.pghaadvisor.report.view.ClusterChange;
@@ -19,7 +18,7 @@ record SettingChanges(List<Difference> all, int version) {
 			"pg_stat_statements.max", "timescaledb.max_background_workers");
 
 	static SettingChanges between(Installed then, Installed now) {
-		return new SettingChanges(Differences.between(UnaryOperator.identity(), then.settings(), now.settings()),
+		return new SettingChanges(Differences.between(then.settings(), now.settings()),
 				now.plan().shape().platform().postgresql());
 	}
 

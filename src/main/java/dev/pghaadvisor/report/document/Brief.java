@@ -29,9 +29,8 @@ import dev.pghaadvisor.text.Term;
 /**
  * Selects the parts of a report that a reader needs in the first minute.
  *
- * @param hasDetails whether a page of details lists every warning
  */
-public record Brief(ReportView view, boolean hasDetails) {
+public record Brief(ReportView view) {
 
 	/** The option for "I don't know". */
 	private static final String UNKNOWN = "unknown";
@@ -41,10 +40,6 @@ public record Brief(ReportView view, boolean hasDetails) {
 
 	/** The questions that set the targets for the three key numbers. */
 	private static final Set<String> TARGETS = Set.of("rto", "rpo", "availability");
-
-	public Brief(ReportView view) {
-		this(view, true);
-	}
 
 	/** The answers that we changed, except the one that {@link #assumption} explains. */
 	public List<GivenAnswer> changed() {
@@ -190,7 +185,7 @@ public record Brief(ReportView view, boolean hasDetails) {
 	public List<Notice> furtherRisks() {
 		List<Notice> urgent = urgent();
 		return risks().stream()
-			.filter((notice) -> !urgent.contains(notice) && !notice.repeats() && (!notice.missed() || !this.hasDetails))
+			.filter((notice) -> !urgent.contains(notice) && !notice.repeats() && !notice.missed())
 			.toList();
 	}
 

@@ -2,7 +2,6 @@ package dev.pghaadvisor.report.document;
 
 import java.math.BigDecimal;
 import java.util.Locale;
-import java.util.Objects;
 
 import dev.pghaadvisor.advice.OutageFigures;
 import dev.pghaadvisor.report.view.Budget;
@@ -40,9 +39,7 @@ public record BudgetTable(Budget budget, boolean single) {
 			return Messages.text("budget.about", this.budget.percent());
 		}
 		if (this.budget.fits()) {
-			return Message.of("budget.meets", this.budget.percent(), minutes(left))
-				.then(Message.plain(Objects.requireNonNullElse(this.budget.remark(), "")))
-				.english();
+			return Message.of("budget.meets", this.budget.percent(), minutes(left)).english();
 		}
 		return Message.of("budget.misses", this.budget.percent(), minutes(-left))
 			.then(Message.of(mainCause()))

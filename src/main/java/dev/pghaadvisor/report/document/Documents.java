@@ -1,9 +1,9 @@
 package dev.pghaadvisor.report.document;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -24,10 +24,10 @@ import org.springframework.core.io.ClassPathResource;
  */
 public final class Documents {
 
-	/**
-	 * The site's stylesheet, included so that downloaded reports look like the web pages.
-	 */
-	private final String css;
+	static final String STANDALONE = "report/standalone";
+
+	/** The site's stylesheet, so that downloaded reports look like the web pages. */
+	private static final String CSS = stylesheet();
 
 	/**
 	 * The files are always in English and need no web application, so they have their own
@@ -43,24 +43,39 @@ public final class Documents {
 		this.pages.setTemplateResolver(templates);
 		this.pages.setTemplateEngineMessageSource(Messages.SOURCE);
 		new TextConversion((value, context) -> value.toString()).addTo(this.pages);
-		try (InputStream file = new ClassPathResource("static/css/report.css").getInputStream()) {
-			this.css = new String(file.readAllBytes(), StandardCharsets.UTF_8);
+	}
+
+	private static String stylesheet() {
+		try {
+			return new ClassPathResource("static/css/report.css").getContentAsString(StandardCharsets.UTF_8);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException("Cannot read the report stylesheet", ex);
 		}
 	}
 
+	/** The variables of a page that has its styles in it. */
+	public static Context styled(Locale language) {
+		return new Context(language, Map.of("css", CSS));
+	}
+
+	static Context standalone(ReportView view, Locale language, String details) {
+		Context context = styled(language);
+		context.setVariables(Map.of("view", view, "brief", new Brief(view), "links", ReportLinks.inFile(details)));
+		return context;
+	}
+
 	/**
 	 * Renders a self-contained page without external scripts, styles or images.
-	 * @param page the variables of the report's templates
 	 * @param details whether the zip has report-details.md to link to
 	 */
-	public byte[] html(Map<String, Object> page, boolean details) {
-		Context context = new Context(Locale.ENGLISH, page);
-		context.setVariable("css", this.css);
-		context.setVariable("links", ReportLinks.inFile(details ? "report-details.md" : ""));
-		return this.pages.process("report/standalone", context).getBytes(StandardCharsets.UTF_8);
+	public byte[] html(ReportView view, boolean details) {
+		return this.pages.process(STANDALONE, standalone(view, Locale.ENGLISH, details ? "report-details.md" : ""))
+			.getBytes(StandardCharsets.UTF_8);
+	}
+
+	public SharedPages inEnglish() {
+		return new SharedPages(this.pages, List.of(Locale.ENGLISH));
 	}
 
 	/** A change to a running cluster as plain text. */

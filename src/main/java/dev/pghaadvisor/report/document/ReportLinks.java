@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.inventory.Built;
@@ -20,20 +19,14 @@ import dev.pghaadvisor.report.view.ReportView;
  * lose
  * @param carried the parameters that a link to other answers keeps
  * @param details the address of the details, or empty if there are none
- * @param migration turns a query in the report into one that means the same today
  */
-public record ReportLinks(boolean online, boolean posted, Map<String, String> carried, String details,
-		UnaryOperator<String> migration) {
+public record ReportLinks(boolean online, boolean posted, Map<String, String> carried, String details) {
 
 	public ReportLinks {
 		carried = Map.copyOf(carried);
 		if (posted && !online) {
 			throw new IllegalArgumentException("A file can't link to other answers");
 		}
-	}
-
-	public ReportLinks(boolean online, boolean posted, Map<String, String> carried, String details) {
-		this(online, posted, carried, details, UnaryOperator.identity());
 	}
 
 	static ReportLinks inFile(String details) {
@@ -67,7 +60,7 @@ public record ReportLinks(boolean online, boolean posted, Map<String, String> ca
 	}
 
 	private String link(String query, List<String> dropped) {
-		return "/advice?" + this.migration.apply(query)
+		return "/advice?" + query
 				+ new TreeMap<>(this.carried).entrySet()
 					.stream()
 					.filter((one) -> !dropped.contains(one.getKey()))

@@ -100,8 +100,7 @@ public final class Recoveries {
 				availability.terms()
 					.stream()
 					.map((term) -> new Budget.Assumed(term.event(), term.perYear(), term.seconds(), term.people()))
-					.toList(),
-				null);
+					.toList());
 	}
 
 }

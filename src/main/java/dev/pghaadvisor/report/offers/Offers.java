@@ -124,14 +124,12 @@ public final class Offers {
 		HaproxyAnswer haproxy = this.view.decision().haproxy();
 		if (haproxy != null && namesAFlip(this.view)) {
 			HaproxyAnswer.Flip flip = haproxy.flips().get(0);
-			ReportView.Fix button = flip.button();
-			if (button == null && haproxy.needed() && losesARequirement(flip)) {
+			if (haproxy.needed() && losesARequirement(flip)) {
 				return this;
 			}
 			Message words = Message.of("offer.flip", haproxy.unless(), flip.condition());
 			// A fact about the user isn't a choice, so it has no button and no price.
-			Offer offer = (button != null) ? Offer.of(words, button)
-					: new Offer(words, List.of(), "", "", Offer.Kind.DESIGN);
+			Offer offer = new Offer(words, List.of(), "", "", Offer.Kind.DESIGN);
 			this.topics.stream()
 				.filter((topic) -> topic.questions().contains(flip.question()))
 				.forEach((topic) -> add(topic, offer));

@@ -51,12 +51,12 @@ public final class Decisions {
 				overOneServer(cluster),
 				(other.isPresent() && !recommendation.hasLayoutNotice() && plan.advice().allows(shape.design().other()))
 						? other(recommendation, shape.design().other()) : null,
-				Orders.sizing(plan), null, SplitBrain.of(plan), HaproxyAnswers.of(recommendation, shape, opening),
+				Orders.sizing(plan), SplitBrain.of(plan), HaproxyAnswers.of(recommendation, shape, opening),
 				recommendation.explanation()
 					.separateLayers()
 					.map((remedy) -> new Decision.Layers(remedy, fix(remedy, recommendation)))
 					.orElse(null),
-				Recoveries.limits(cluster), null);
+				Recoveries.limits(cluster));
 	}
 
 	/** One server is down for as long as the availability estimate assumes. */
@@ -95,7 +95,7 @@ public final class Decisions {
 			verdicts.add(
 					new Decision.Verdict(one.question(), Message.of("requirement." + one.question()), one.status().id(),
 							reason, remedy.orElse(null), remedy.map((way) -> fix(way, recommendation)).orElse(null),
-							need, !one.scored(), null, Message.of("status." + ifStated.id())));
+							need, !one.scored(), Message.of("status." + ifStated.id())));
 		}
 		return verdicts;
 	}

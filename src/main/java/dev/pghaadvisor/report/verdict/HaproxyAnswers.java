@@ -78,8 +78,7 @@ final class HaproxyAnswers {
 				recommendation.explanation()
 					.costsOfFlip(change)
 					.map((costs) -> Notices.fix(change, recommendation.advice(), costs))
-					.orElse(null),
-				null);
+					.orElse(null));
 	}
 
 	private static Optional<HaproxyAnswer.Flip> flip(Recommendation recommendation, String[] words, Design other) {
@@ -93,7 +92,7 @@ final class HaproxyAnswers {
 			.filter((changed) -> other == Design.FULL || canApply(question, answers, changed))
 			.findFirst()
 			.map((changed) -> new HaproxyAnswer.Flip(condition(question, changed.option(question)), changed.given(),
-					question, null, null));
+					question, null));
 	}
 
 	/** Some conditions only make sense together with what HAProxy does about them. */

@@ -18,8 +18,6 @@ public record Alternatives(List<ReportView.Notice> notices, List<Setup> setups) 
 	/**
 	 * A setup, with its downtime after a host failure and its data loss after a disk
 	 * failure.
-	 *
-	 * @param machines 0 in a stored report that only counted services
 	 */
 	public record Setup(String name, int machines, int services, String outage, String loss) {
 	}

@@ -2,8 +2,6 @@ package dev.pghaadvisor.report.view;
 
 import java.util.stream.Stream;
 
-import io.swagger.v3.oas.annotations.media.Schema;
-
 /**
  * Heading of a shared report. All parts are optional.
  *
@@ -13,8 +11,6 @@ import io.swagger.v3.oas.annotations.media.Schema;
  * @param revises when the report that this one revises was created, in UTC. It has no
  * link to that report, whose readers might be other people
  */
-// Keeps the schema name from earlier releases because generated API clients depend on it.
-@Schema(name = "Sheet")
 public record CoverPage(String madeFor, String madeBy, String purpose, String revises) {
 
 	/** Maximum number of characters per line. */

@@ -2,12 +2,9 @@ package dev.pghaadvisor.report.view;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonProperty.Access;
 import dev.pghaadvisor.rules.Remedy;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.text.Messages;
-import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,22 +15,18 @@ import org.jspecify.annotations.Nullable;
  * @param gains what the cluster buys over one server
  * @param other the other design, or null if the answers or the hosts rule it out
  * @param sizing the order's total and the size that it is for
- * @param fewerHosts a smaller cluster with the same verdicts, which only earlier reports
- * have
  * @param splitBrain what keeps two hosts from accepting writes
  * @param haproxy whether the cluster needs HAProxy
  * @param layers the offer of own hosts for etcd and HAProxy
  * @param limits what the details add to {@link Recovery}
- * @param ownScore the score of a stored report that counted differently, or null
  */
 public record Decision(List<Verdict> requirements, List<Order> order, List<Message> migration, List<Message> gains,
-		@Nullable OtherDesign other, List<Message> sizing, @Nullable FewerHosts fewerHosts, List<Message> splitBrain,
-		@Nullable HaproxyAnswer haproxy, @Nullable Layers layers, List<Message> limits,
-		@JsonProperty(access = Access.WRITE_ONLY) @Schema(hidden = true) @Nullable String ownScore) {
+		@Nullable OtherDesign other, List<Message> sizing, List<Message> splitBrain, @Nullable HaproxyAnswer haproxy,
+		@Nullable Layers layers, List<Message> limits) {
 
 	/** Blocked advice has no verdicts. */
-	public static final Decision NONE = new Decision(List.of(), List.of(), List.of(), List.of(), null, List.of(), null,
-			List.of(), null, null, List.of(), null);
+	public static final Decision NONE = new Decision(List.of(), List.of(), List.of(), List.of(), null, List.of(),
+			List.of(), null, null, List.of());
 
 	public Decision {
 		requirements = List.copyOf(requirements);
@@ -43,11 +36,6 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		sizing = List.copyOf(sizing);
 		splitBrain = List.copyOf(splitBrain);
 		limits = List.copyOf(limits);
-	}
-
-	/** A smaller size, and the answers that lead to it. */
-	public record FewerHosts(Remedy remedy, ReportView.@Nullable Fix fix) {
-
 	}
 
 	/** What separate layers gain and cost, and the answers that lead to them. */
@@ -62,12 +50,10 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	 * @param fix the answers that the remedy leads up to
 	 * @param need the answer that asks for it
 	 * @param consequence whether this is a default that the other answers rule out
-	 * @param ifStated the status that older reports would have had for a stated answer
 	 * @param label the status in words
 	 */
 	public record Verdict(String question, Message title, String status, Message reason, @Nullable Remedy remedy,
-			ReportView.@Nullable Fix fix, @Nullable Said need, boolean consequence, @Nullable String ifStated,
-			Message label) {
+			ReportView.@Nullable Fix fix, @Nullable Said need, boolean consequence, Message label) {
 
 		public boolean met() {
 			return this.status.equals("met");
@@ -99,8 +85,7 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 
 	/** Such as "Meets 6 of 7 requirements". */
 	public String score() {
-		return (this.ownScore != null) ? this.ownScore
-				: Messages.text("decision.score", this.requirements.size() - unmet().size(), this.requirements.size());
+		return Messages.text("decision.score", this.requirements.size() - unmet().size(), this.requirements.size());
 	}
 
 	public List<Verdict> unmet() {

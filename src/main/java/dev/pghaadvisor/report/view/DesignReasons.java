@@ -7,7 +7,6 @@ import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Remedy;
 import dev.pghaadvisor.text.Message;
-import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
  * "Why this design": what follows from the answers, topic by topic.
@@ -73,7 +72,6 @@ public record DesignReasons(List<Topic> topics, Message ranking, boolean compare
 	}
 
 	/** Another cluster, and the answers that lead to it. */
-	@Schema(name = "Offer")
 	public record OtherCluster(Remedy remedy, ReportView.Fix fix) {
 
 	}

@@ -3,10 +3,7 @@ package dev.pghaadvisor.report.view;
 import java.util.List;
 import java.util.Map;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonProperty.Access;
 import dev.pghaadvisor.text.Message;
-import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,11 +24,9 @@ public record HaproxyAnswer(boolean needed, Message title, Message effect, List<
 	 * @param answers all answers after the change
 	 * @param question the question that changes
 	 * @param fix the action and its costs, for the first flip
-	 * @param button what a stored report offered beside the condition, or null
 	 */
 	public record Flip(Message condition, Map<String, String> answers, @Nullable String question,
-			ReportView.@Nullable Fix fix,
-			@JsonProperty(access = Access.WRITE_ONLY) @Schema(hidden = true) ReportView.@Nullable Fix button) {
+			ReportView.@Nullable Fix fix) {
 
 		public String query() {
 			return ReportView.query(this.answers);

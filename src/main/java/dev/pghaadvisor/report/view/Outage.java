@@ -2,18 +2,14 @@ package dev.pghaadvisor.report.view;
 
 import java.util.List;
 
-import io.swagger.v3.oas.annotations.media.Schema;
-
 /**
- * A predicted outage, in seconds. The API schema keeps the name that earlier releases
- * used.
+ * A predicted outage, in seconds. 
  *
  * @param runs the runs measured with exactly these settings
  * @param lanes expected client timelines
  * @param figures the times that are shown
  * @param waitsForRewind whether an unbounded outage ends without a repair
  */
-@Schema(name = "Span")
 public record Outage(String scenario, String title, double best, double expected, double worst, boolean unbounded,
 		String clientSees, String how, String evidence, String recording, List<Run> runs, List<Expected> lanes,
 		Figures figures, boolean waitsForRewind) {
@@ -30,7 +26,6 @@ public record Outage(String scenario, String title, double best, double expected
 	 * @param range from the best case to the bound
 	 * @param measured what new connections saw in the lab with these settings, or empty
 	 */
-	@Schema(name = "OutageFigures")
 	public record Figures(double boundSeconds, String usually, String atMost, String range, String measured) {
 	}
 

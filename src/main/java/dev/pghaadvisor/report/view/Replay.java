@@ -5,7 +5,6 @@ import java.util.List;
 
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.text.Message;
-import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +33,6 @@ public record Replay(int seconds, LocalDate recorded, List<Side> sides, @Nullabl
 	 * @param proxies the hosts that run HAProxy
 	 * @param failed the host that the failure hits
 	 */
-	@Schema(name = "ReplaySide")
 	public record Side(Setup setup, List<String> proxies, List<String> databases, String failed, List<Phase> phases,
 			List<Track> tracks, @Nullable Message conclusion) {
 

@@ -1,6 +1,5 @@
 package dev.pghaadvisor.report.view;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,15 +20,12 @@ import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Content of a report. The content is stored as JSON, so old reports stay the same when
- * rules or templates change.
+ * Content of a report, from which its pages and documents are written.
  *
- * @param schema version of this format
  * @param design simple or full. Null if the advice is blocked
  * @param headline the recommendation in a few words
  * @param summary a short explanation of the recommendation
  * @param why the strongest reason. Empty if the advice is blocked
- * @param margin how narrowly the design won. Only older reports have it
  * @param advised the rules' advice if the entered hosts or a running cluster overrode it,
  * otherwise empty
  * @param tiles results with their targets, missed targets first. Empty if the advice is
@@ -38,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  * @param sheet the cover page
  * @param answers every question with its answer
  * @param reasons the deciding rules, with the answers that triggered them
- * @param nearMisses rules that almost fired. Only older reports have them
  * @param changes the smallest changes to answers that alter the recommendation
  * @param warnings risks that remain, most serious first
  * @param blockers the reasons that no design is suitable. Empty unless the advice is
@@ -52,7 +47,6 @@ import org.jspecify.annotations.Nullable;
  * @param availability the yearly downtime budget
  * @param steps the next steps in English, for the Markdown report
  * @param missing the reason why no bundle is available, or empty if there is a bundle
- * @param topology the cluster diagram as SVG. Only older reports have it
  * @param rulesVersion hash of the rule files
  * @param generatorVersion the advisor's version
  * @param alternatives options to consider before building the cluster
@@ -67,24 +61,20 @@ import org.jspecify.annotations.Nullable;
  * @param drawing the layers, or null without a cluster
  * @param recovery the tables of failures, or null without a cluster
  */
-public record ReportView(int schema, @Nullable String design, String headline, String summary, String why,
-		String margin, String advised, List<Tile> tiles, String cluster, CoverPage sheet, List<GivenAnswer> answers,
-		List<Reason> reasons, List<AlmostFired> nearMisses, List<Change> changes, List<Notice> warnings,
-		List<Notice> blockers, List<Side> sides, List<Size> sizes, String rebuild, List<Machine> machines,
-		List<Port> ports, List<Chosen> settings, @Nullable Budget availability, List<String> steps,
-		List<String> missing, String topology, String rulesVersion, String generatorVersion, Alternatives alternatives,
-		List<Contrast> comparison, Facts facts, Decision decision, @Nullable ClusterChange clusterChange,
-		@Nullable Replay replay, @Nullable ClientSettings clientSettings, @Nullable Opening opening,
-		@Nullable DesignReasons designReasons, @Nullable Drawing drawing, @Nullable Recovery recovery) {
-
-	/** The current schema version. */
-	public static final int SCHEMA = 20;
+public record ReportView(@Nullable String design, String headline, String summary, String why, String advised,
+		List<Tile> tiles, String cluster, CoverPage sheet, List<GivenAnswer> answers, List<Reason> reasons,
+		List<Change> changes, List<Notice> warnings, List<Notice> blockers, List<Side> sides, List<Size> sizes,
+		String rebuild, List<Machine> machines, List<Port> ports, List<Chosen> settings, @Nullable Budget availability,
+		List<String> steps, List<String> missing, String rulesVersion, String generatorVersion,
+		Alternatives alternatives, List<Contrast> comparison, Facts facts, Decision decision,
+		@Nullable ClusterChange clusterChange, @Nullable Replay replay, @Nullable ClientSettings clientSettings,
+		@Nullable Opening opening, @Nullable DesignReasons designReasons, @Nullable Drawing drawing,
+		@Nullable Recovery recovery) {
 
 	public ReportView {
 		tiles = List.copyOf(tiles);
 		answers = List.copyOf(answers);
 		reasons = List.copyOf(reasons);
-		nearMisses = List.copyOf(nearMisses);
 		changes = List.copyOf(changes);
 		warnings = List.copyOf(warnings);
 		blockers = List.copyOf(blockers);
@@ -143,16 +133,9 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		return answers().stream().filter((answer) -> answer.source().equals(source)).toList();
 	}
 
-	/** Adds the stated size of the database to a link's parameters. */
-	public Map<String, String> withSize(Map<String, String> parameters) {
-		Map<String, String> all = new LinkedHashMap<>(parameters);
-		all.putAll(facts().carried());
-		return all;
-	}
-
 	/**
-	 * The verdict, wherever people read it. Blocked advice and earlier reports only have
-	 * the {@link #headline()}, which JSON keeps.
+	 * The verdict, wherever people read it. Blocked advice only has the
+	 * {@link #headline()}, which JSON keeps.
 	 */
 	public Message title() {
 		ClusterChange change = clusterChange();
@@ -244,11 +227,6 @@ public record ReportView(int schema, @Nullable String design, String headline, S
 		public Message reason() {
 			return ofRule(this.rule, "because", this.because);
 		}
-
-	}
-
-	/** A rule that did not fire, with its unmet conditions. */
-	public record AlmostFired(String rule, String because, List<String> missing) {
 
 	}
 

@@ -17,7 +17,6 @@ import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.change.Changes;
 import dev.pghaadvisor.report.change.Installed;
 import dev.pghaadvisor.report.view.ClusterChange;
-import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.request.AdviceDocument;
 import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.ClusterRequest;
@@ -40,6 +39,7 @@ import io.swagger.v3.oas.annotations.security.SecurityRequirement;
 import io.swagger.v3.oas.annotations.security.SecurityScheme;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 import org.springframework.http.CacheControl;
 import org.springframework.http.ContentDisposition;
@@ -168,7 +168,8 @@ class ApiController {
 		ApiRequest.checkVersion(request);
 		StoredReport report = FoundReport.of(this.reports.find(token));
 		return new StoredDocument(report.token(), this.properties.link("/r/" + report.token()), report.created(),
-				report.rulesVersion(), report.generatorVersion(), report.answers(), report.inventory(), report.view());
+				report.rulesVersion(), report.generatorVersion(), report.answers(), report.inventory(),
+				report.snapshot().json());
 	}
 
 	@ApiResponse(responseCode = "204")
@@ -204,7 +205,9 @@ class ApiController {
 	}
 
 	record StoredDocument(String token, String url, Instant created, String rulesVersion, String generatorVersion,
-			Map<String, String> answers, @Nullable Map<String, Object> inventory, ReportView report) {
+			Map<String, String> answers, @Nullable Map<String, Object> inventory,
+			@Schema(implementation = Object.class, type = "object",
+					description = "The report as it was stored. Its fields are those of the release that wrote it.") JsonNode report) {
 
 	}
 

@@ -15,7 +15,7 @@ import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 
 /** Renders a Markdown file for the file viewer. Raw HTML is shown as plain text. */
-final class MarkdownPage {
+public final class MarkdownPage {
 
 	private static final List<Extension> EXTENSIONS = List.of(TablesExtension.create(),
 			HeadingAnchorExtension.create());
@@ -54,6 +54,17 @@ final class MarkdownPage {
 			link.insertBefore(link.getFirstChild());
 		}
 		link.unlink();
+	}
+
+	/**
+	 * Renders a file that is shown without its neighbours, so only links to the web stay.
+	 */
+	public static String withoutOwnLinks(String markdown) {
+		return html(markdown, (link) -> {
+			if (!link.getDestination().startsWith("https://")) {
+				unlink(link);
+			}
+		});
 	}
 
 	static String html(String markdown, Consumer<Link> relink) {

@@ -3,7 +3,6 @@ package dev.pghaadvisor.web.input;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -51,15 +50,16 @@ public final class TypedCoverPage {
 				revises.matches("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d") ? revises : "");
 	}
 
-	/** The non-empty form fields of the cover page of a report's revision. */
-	public static Map<String, String> forRevision(CoverPage cover, Instant created) {
-		Map<String, String> fields = new LinkedHashMap<>();
-		fields.put(MADE_FOR, cover.madeFor());
-		fields.put(MADE_BY, cover.madeBy());
-		fields.put(PURPOSE, cover.purpose());
-		fields.put(REVISES, MINUTE.format(created));
-		fields.values().removeIf(String::isEmpty);
-		return fields;
+	/**
+	 * Gives a form the cover page of a report's revision.
+	 * @param byAuthor whether the first report's author revises it
+	 */
+	public static void revise(Map<String, String> form, CoverPage cover, Instant created, boolean byAuthor) {
+		form.put(MADE_FOR, cover.madeFor());
+		form.put(MADE_BY, byAuthor ? cover.madeBy() : "");
+		form.put(PURPOSE, cover.purpose());
+		form.put(REVISES, MINUTE.format(created));
+		FIELDS.forEach((field) -> form.remove(field, ""));
 	}
 
 	private static String value(MultiValueMap<String, String> typed, String name) {

@@ -1,8 +1,10 @@
 package dev.pghaadvisor.web.language;
 
 import java.util.Locale;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.report.document.SharedPages;
 import dev.pghaadvisor.text.Messages;
 import dev.pghaadvisor.text.TextConversion;
 import dev.pghaadvisor.web.server.WebProperties;
@@ -48,6 +50,12 @@ class LanguageConfiguration implements WebMvcConfigurer {
 		TextConversion conversion = new TextConversion((value, page) -> translator.render(value, page.getLocale()));
 		conversion.addTo(engine);
 		return conversion;
+	}
+
+	@Bean
+	SharedPages sharedPages(SpringTemplateEngine engine) {
+		return new SharedPages(engine,
+				Stream.of(Language.values()).map(Language::id).map(Locale::forLanguageTag).toList());
 	}
 
 	/** Uses the user's chosen language, falling back to the browser's language. */

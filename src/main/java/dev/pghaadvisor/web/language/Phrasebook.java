@@ -19,9 +19,8 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Translates text that has no key, sentence by sentence: that of stored reports, and of
- * code that doesn't use {@link Message} yet. Unknown sentences, such as those in custom
- * rules, stay in English.
+ * Translates text that has no key, sentence by sentence: that of code that doesn't use
+ * {@link Message} yet. Unknown sentences, such as those in custom rules, stay in English.
  */
 final class Phrasebook {
 

@@ -1,27 +1,27 @@
 package dev.pghaadvisor.web.reports;
 
-import java.util.HashMap;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.report.ReportWriter;
-import dev.pghaadvisor.report.change.Reevaluation;
-import dev.pghaadvisor.report.document.ReportLinks;
 import dev.pghaadvisor.store.Reports;
 import dev.pghaadvisor.store.StoredFiles;
 import dev.pghaadvisor.store.StoredReport;
+import dev.pghaadvisor.text.Release;
 import dev.pghaadvisor.web.files.Downloads;
 import dev.pghaadvisor.web.files.FileLinks;
 import dev.pghaadvisor.web.files.FilesPage;
-import dev.pghaadvisor.web.input.AssumptionForm;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.TypedCoverPage;
+import dev.pghaadvisor.web.server.ContentPolicy;
 import dev.pghaadvisor.web.server.FilesParameter;
 import dev.pghaadvisor.web.server.WebProperties;
 import jakarta.servlet.http.HttpServletRequest;
@@ -36,7 +36,6 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
-import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.CookieValue;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
@@ -54,15 +53,19 @@ class ReportController {
 
 	private final Reports reports;
 
+	private final StoredPages pages;
+
 	private final Drafts drafts;
 
 	private final WebProperties properties;
 
-	ReportController(Advisor advisor, ReportWriter writer, Reports reports, Drafts drafts, WebProperties properties) {
+	ReportController(Advisor advisor, ReportWriter writer, Reports reports, StoredPages pages, Drafts drafts,
+			WebProperties properties) {
 		this.drafts = drafts;
 		this.advisor = advisor;
 		this.writer = writer;
 		this.reports = reports;
+		this.pages = pages;
 		this.properties = properties;
 	}
 
@@ -74,53 +77,51 @@ class ReportController {
 	@GetMapping("/r/{token}")
 	String report(@PathVariable String token,
 			@CookieValue(name = ReportFormController.DELETION_COOKIE, required = false) @Nullable String deletion,
-			Model model) {
+			Locale language, Model model, HttpServletResponse response) {
 		StoredReport report = FoundReport.of(this.reports.find(token));
-		model.addAllAttributes(this.writer.page(report.view()));
-		model.addAttribute("token", token);
 		model.addAttribute("link", this.properties.link("/r/" + token));
 		model.addAttribute("local", this.properties.local());
-		model.addAttribute("created", report.created());
-		model.addAttribute("files", report.hasFiles());
-		model.addAttribute("smallZip", report.smallZip());
 		model.addAttribute("mine", deletion != null);
 		model.addAttribute("playbooks", hasPlaybooks(report));
-		if (report.inventory() != null) {
+		if (report.inventory() != null && !report.snapshot().hasExampleAddresses()) {
 			model.addAttribute("subnets", report.inventory().get(InventoryFields.APPLICATION_CIDRS.id()));
 		}
-		addWaysOut(report, model);
-		model.addAttribute("today",
-				this.writer.isOutdated(report.rulesVersion(), report.generatorVersion()) ? Reevaluation.of(this.writer,
-						this.reports.earlier(report),
-						(today) -> AssumptionForm.applied(this.advisor,
-								SmallZip.of(today).offered() ? this.advisor.withFiles(today, report.kind()) : today,
-								MultiValueMap.fromSingleValue(report.entered())))
-						: null);
-		return "report";
+		addWaysOut(report, deletion != null, model);
+		if (isOutdated(report)) {
+			TodaysAdvice.of(new Revision(this.advisor, this.drafts, report), deletion != null)
+				.ifPresent((today) -> model.addAttribute("today", today));
+			model.addAttribute("otherRelease",
+					report.hasFiles() && !report.generatorVersion().startsWith(Release.NAME + "-"));
+		}
+		return show(report, this.pages.report(report, language), model, response);
 	}
 
 	/** The other failures, the sizes and every setting's reason. */
 	@GetMapping("/r/{token}/details")
-	String details(@PathVariable String token, Model model) {
+	String details(@PathVariable String token, Locale language, Model model, HttpServletResponse response) {
 		StoredReport report = FoundReport.of(this.reports.find(token));
-		model.addAllAttributes(this.writer.page(report.view()));
-		model.addAttribute("token", token);
-		addWaysOut(report, model);
-		return "details";
+		model.addAttribute("details", true);
+		return show(report, this.pages.details(report, language), model, response);
+	}
+
+	private static String show(StoredReport report, StoredPage page, Model model, HttpServletResponse response) {
+		response.setHeader(ContentPolicy.HEADER, ContentPolicy.allowing(page.styles()));
+		model.addAttribute("stored", report);
+		model.addAttribute("page", page);
+		return "report";
+	}
+
+	private boolean isOutdated(StoredReport report) {
+		return this.writer.isOutdated(report.rulesVersion(), report.generatorVersion());
 	}
 
 	/**
-	 * Lets each page of a report pass on everything that its author entered.
+	 * Lets a page pass on everything that the report's author entered.
 	 */
-	private void addWaysOut(StoredReport report, Model model) {
+	private void addWaysOut(StoredReport report, boolean mine, Model model) {
 		Revision revision = new Revision(this.advisor, this.drafts, report);
-		Map<String, String> again = revision
-			.fields(this.writer.isOutdated(report.rulesVersion(), report.generatorVersion()));
-		MultiValueMap<String, String> form = MultiValueMap.fromSingleValue(again);
-		Map<String, String> parameters = GivenAnswers.among(this.advisor.questionnaire(), form).carried();
-		parameters.putAll(AssumptionForm.of(null, form).carried());
-		model.addAttribute(GivenAnswers.CURRENT, parameters);
-		again.putAll(TypedCoverPage.forRevision(report.view().sheet(), report.created()));
+		Map<String, String> again = revision.fields(isOutdated(report));
+		TypedCoverPage.revise(again, report.snapshot().cover(), report.created(), mine);
 		model.addAttribute("again", again);
 		if (report.inventory() != null) {
 			EarlierAnswers recorded = revision.recorded();
@@ -130,10 +131,6 @@ class ReportController {
 								recorded.inventory(), FilesParameter.NAME, report.kind().id(), "rulesVersion",
 								report.rulesVersion()))));
 		}
-		Map<String, String> kept = new HashMap<>(parameters);
-		kept.keySet().removeIf(this.advisor.questionnaire()::asks);
-		model.addAttribute("links",
-				new ReportLinks(true, false, kept, "/r/" + report.token() + "/details", revision::query));
 	}
 
 	/** RHEL's only zip has the shell script. */
@@ -146,10 +143,10 @@ class ReportController {
 		StoredReport report = FoundReport.of(this.reports.find(token));
 		if (FilesParameter.of(request) == BundleKind.DEMO) {
 			// Demos aren't stored.
-			Map<String, String> query = report.view()
-				.withSize(new Revision(this.advisor, this.drafts, report).recorded()
-					.spelledOut(this.advisor.ruleBook())
-					.stated());
+			Map<String, String> query = new LinkedHashMap<>(new Revision(this.advisor, this.drafts, report).recorded()
+				.spelledOut(this.advisor.ruleBook())
+				.stated());
+			query.putAll(report.snapshot().carried());
 			query.put(FilesParameter.NAME, BundleKind.DEMO.id());
 			return ResponseEntity.status(HttpStatus.SEE_OTHER)
 				.header(HttpHeaders.LOCATION, GivenAnswers.link("/advice/bundle.zip", query))
@@ -163,10 +160,9 @@ class ReportController {
 	}
 
 	@GetMapping("/r/{token}/report.html")
-	ResponseEntity<byte[]> document(@PathVariable String token) {
-		StoredReport report = FoundReport.of(this.reports.find(token));
-		byte[] page = this.reports.files(report).byPath().get("report.html");
-		return download((page != null) ? page : this.writer.html(report.view()), MediaType.TEXT_HTML, "report.html");
+	ResponseEntity<byte[]> document(@PathVariable String token, Locale language) {
+		String page = this.pages.document(FoundReport.of(this.reports.find(token)), language);
+		return download(page.getBytes(StandardCharsets.UTF_8), MediaType.TEXT_HTML, "report.html");
 	}
 
 	@GetMapping("/r/{token}/files/{*path}")
@@ -177,11 +173,13 @@ class ReportController {
 	/** Shows a file alongside the reasons for its settings. */
 	@GetMapping({ "/r/{token}/read", "/r/{token}/read/{*path}" })
 	String read(@PathVariable String token, @PathVariable(required = false) @Nullable String path,
-			@RequestParam(required = false) @Nullable String beside, Model model) {
+			@RequestParam(required = false) @Nullable String beside,
+			@CookieValue(name = ReportFormController.DELETION_COOKIE, required = false) @Nullable String deletion,
+			Model model) {
 		StoredReport stored = FoundReport.of(this.reports.find(token));
 		String report = "/r/" + token;
 		model.addAttribute("back", report);
-		addWaysOut(stored, model);
+		addWaysOut(stored, deletion != null, model);
 		return FilesPage.show(this.reports.files(stored).byPath(), path, beside,
 				new FileLinks(report + "/read/", report + "/files/", ""), model);
 	}

@@ -8,6 +8,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.pghaadvisor.store.Created;
 import dev.pghaadvisor.store.Deletion;
 import dev.pghaadvisor.store.Reports;
+import dev.pghaadvisor.store.StoreDisk;
 import dev.pghaadvisor.store.StoreFullException;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
@@ -50,6 +51,8 @@ class ReportFormController {
 
 	private final Reports reports;
 
+	private final StoreDisk disk;
+
 	private final HostsPage page;
 
 	private final WebProperties properties;
@@ -60,9 +63,10 @@ class ReportFormController {
 		.maximumSize(1000)
 		.build();
 
-	ReportFormController(Drafts drafts, Reports reports, HostsPage page, WebProperties properties) {
+	ReportFormController(Drafts drafts, Reports reports, StoreDisk disk, HostsPage page, WebProperties properties) {
 		this.drafts = drafts;
 		this.reports = reports;
+		this.disk = disk;
 		this.page = page;
 		this.properties = properties;
 	}
@@ -87,7 +91,7 @@ class ReportFormController {
 		}
 		catch (DataAccessException | TransactionException ex) {
 			StoreErrors.tell(ex, response);
-			return notStored("away", draft, model);
+			return notStored(this.disk.isFull() ? "disk" : "away", draft, model);
 		}
 		NewReport.redirect(created, this.properties, response);
 		return "created";

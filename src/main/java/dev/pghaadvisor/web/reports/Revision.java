@@ -1,6 +1,5 @@
 package dev.pghaadvisor.web.reports;
 
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,8 +17,6 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Questionnaire;
-import dev.pghaadvisor.report.offers.Offer;
-import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.store.StoredReport;
 import dev.pghaadvisor.web.input.CarriedOver;
 import dev.pghaadvisor.web.input.Drafts;
@@ -42,7 +39,7 @@ record Revision(Advisor advisor, Drafts drafts, StoredReport report) {
 			return new LinkedHashMap<>(this.report.entered());
 		}
 		EarlierAnswers recorded = recorded().spelledOut(this.advisor.ruleBook());
-		Map<String, String> fields = this.report.entered().isEmpty() ? everything(recorded) : entered();
+		Map<String, String> fields = asked();
 		keepAnswers(fields, recorded.stated());
 		if (this.report.inventory() != null) {
 			keepLayout(fields, layout().nodes());
@@ -51,16 +48,11 @@ record Revision(Advisor advisor, Drafts drafts, StoredReport report) {
 	}
 
 	/**
-	 * An offer's stored query, as a request that means the same today. Unless it said
-	 * derive=all, an earlier release's query meant the defaults for what it omits.
+	 * The fields that ask the author's question again, and leave the answer to today's
+	 * rules.
 	 */
-	String query(String stored) {
-		Questionnaire questionnaire = this.advisor.questionnaire();
-		Map<String, String> answers = new HashMap<>(Offer.answers(stored));
-		boolean derived = !questionnaire.asks(DERIVE) && "all".equals(answers.remove(DERIVE));
-		// Today's reports state every answer that could be suggested.
-		boolean earlier = !this.report.answers().equals(questionnaire.withoutOpenAnswers(this.report.answers()));
-		return ReportView.query((earlier && !derived) ? questionnaire.withoutOpenAnswers(answers) : answers);
+	Map<String, String> asked() {
+		return this.report.entered().isEmpty() ? everything(recorded().spelledOut(this.advisor.ruleBook())) : entered();
 	}
 
 	/** The report as a generated answers.yaml would record it. */
@@ -76,8 +68,7 @@ record Revision(Advisor advisor, Drafts drafts, StoredReport report) {
 
 	/** The earliest inventories don't have their size and entry point. */
 	private Built layout() {
-		Map<String, String> settings = new HashMap<>();
-		this.report.view().settings().forEach((setting) -> settings.put(setting.name(), setting.value()));
+		Map<String, String> settings = this.report.snapshot().settings();
 		return new Built(Nodes.parse(settings.getOrDefault("footprint", "")).orElseThrow(),
 				Named.of(ClientAccess.class, settings.getOrDefault("entry", "")));
 	}
@@ -98,8 +89,7 @@ record Revision(Advisor advisor, Drafts drafts, StoredReport report) {
 		// Nothing says that this cluster was built, so other answers can give another
 		// design.
 		fields.putAll(TypedInventory.fields(Built.forgotten(recorded.inventory())));
-		fields.put(CarriedOver.FIELD, CarriedOver.names(questionnaire,
-				this.report.view().answered("given").stream().map(ReportView.GivenAnswer::id).toList()));
+		fields.put(CarriedOver.FIELD, CarriedOver.names(questionnaire, this.report.snapshot().answered()));
 		return fields;
 	}
 
@@ -144,7 +134,7 @@ record Revision(Advisor advisor, Drafts drafts, StoredReport report) {
 		return plan != null && plan.shape().nodes().equals(nodes);
 	}
 
-	private Recommendation today(Map<String, String> fields) {
+	Recommendation today(Map<String, String> fields) {
 		return this.drafts.ofForm(MultiValueMap.fromSingleValue(fields)).recommendation();
 	}
 

@@ -42,7 +42,7 @@ class ContainerConfiguration {
 
 		@Override
 		public void invoke(Request request, Response response) throws IOException, ServletException {
-			response.setHeader("Content-Security-Policy", SecurityConfiguration.CONTENT_SECURITY_POLICY);
+			response.setHeader("Content-Security-Policy", ContentPolicy.USUAL);
 			response.setHeader("X-Content-Type-Options", "nosniff");
 			response.setHeader("X-Frame-Options", "DENY");
 			response.setHeader("Referrer-Policy", "no-referrer");

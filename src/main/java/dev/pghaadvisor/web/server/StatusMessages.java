@@ -25,8 +25,7 @@ public final class StatusMessages {
 					"Too many requests from this address. The Retry-After header specifies when to try again."),
 			Map.entry(HttpStatus.INTERNAL_SERVER_ERROR, "Something went wrong on the server. Your request is fine."),
 			Map.entry(HttpStatus.SERVICE_UNAVAILABLE,
-					"The database isn't responding, possibly because its disk is full. Stored reports aren't "
-							+ "lost. Try again later."),
+					"The database is busy or isn't responding. Stored reports aren't lost. Try again later."),
 			Map.entry(HttpStatus.INSUFFICIENT_STORAGE,
 					"This site has reached its report limit. You can still download bundles."));
 

@@ -2,6 +2,9 @@ package dev.pghaadvisor.web.server;
 
 import java.io.IOException;
 
+import dev.pghaadvisor.store.StoreDisk;
+import dev.pghaadvisor.text.Messages;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,9 +23,18 @@ public class StoreErrors {
 	/** Value of Retry-After. Most failovers finish by the fourth retry. */
 	private static final String SECONDS = "5";
 
+	private final StoreDisk disk;
+
+	StoreErrors(StoreDisk disk) {
+		this.disk = disk;
+	}
+
 	@ExceptionHandler({ DataAccessException.class, TransactionException.class })
-	void unavailable(RuntimeException ex, HttpServletResponse response) throws IOException {
+	void unavailable(RuntimeException ex, HttpServletRequest request, HttpServletResponse response) throws IOException {
 		tell(ex, response);
+		if (this.disk.isFull()) {
+			ErrorPages.explain(Messages.text("error.disk-full"), request);
+		}
 		response.sendError(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
 	}
 

@@ -124,7 +124,6 @@ class DocumentsTests {
 		ReportView view = WRITER.view(Recommendations.blocked());
 		assertThat(view.design()).isNull();
 		assertThat(view.blockers()).isNotEmpty();
-		assertThat(view.topology()).isEmpty();
 		assertThat(view.machines()).isEmpty();
 		assertThat(view.sides()).isEmpty();
 		assertThat(text(WRITER.html(view))).doesNotContain("<svg", "id=\"machines\"", "id=\"sides\"");
@@ -158,26 +157,26 @@ class DocumentsTests {
 				new ReportView.Fix(HOSTILE, HOSTILE, List.of(Message.plain(HOSTILE))), "risk", null, null, false);
 		Message text = Message.plain(HOSTILE);
 		ReportView.Machine machine = new ReportView.Machine(HOSTILE, HOSTILE, List.of(HOSTILE), HOSTILE);
-		return new ReportView(view.schema(), view.design(), HOSTILE, HOSTILE, HOSTILE, HOSTILE, HOSTILE,
+		return new ReportView(view.design(), HOSTILE, HOSTILE, HOSTILE, HOSTILE,
 				List.of(new ReportView.Tile(HOSTILE, HOSTILE, HOSTILE, HOSTILE, false)), HOSTILE,
-				new CoverPage(HOSTILE, HOSTILE, HOSTILE, HOSTILE), view.answers(), view.reasons(), view.nearMisses(),
-				view.changes(), List.of(notice), List.of(notice), view.sides(), view.sizes(), view.rebuild(),
-				List.of(machine), view.ports(), view.settings(), view.availability(), List.of(HOSTILE),
-				List.of(HOSTILE), view.topology(), view.rulesVersion(), view.generatorVersion(),
+				new CoverPage(HOSTILE, HOSTILE, HOSTILE, HOSTILE), view.answers(), view.reasons(), view.changes(),
+				List.of(notice), List.of(notice), view.sides(), view.sizes(), view.rebuild(), List.of(machine),
+				view.ports(), view.settings(), view.availability(), List.of(HOSTILE), List.of(HOSTILE),
+				view.rulesVersion(), view.generatorVersion(),
 				new Alternatives(List.of(), List.of(new Alternatives.Setup(HOSTILE, 1, 1, HOSTILE, HOSTILE))),
 				List.of(new ReportView.Contrast(HOSTILE, List.of(HOSTILE, HOSTILE))),
 				new ReportView.Facts(HOSTILE, List.of(Message.plain(HOSTILE)), List.of(Message.plain(HOSTILE)), false,
 						3, Map.of()),
 				new Decision(
 						List.of(new Decision.Verdict(HOSTILE, Message.plain(HOSTILE), "missed", Message.plain(HOSTILE),
-								null, notice.fix(), new Said(Message.plain(HOSTILE), true), false, "missed", text)),
+								null, notice.fix(), new Said(Message.plain(HOSTILE), true), false, text)),
 						view.decision().order(), List.of(Message.plain(HOSTILE)), List.of(), null,
-						List.of(Message.plain(HOSTILE)), null, List.of(Message.plain(HOSTILE)),
+						List.of(Message.plain(HOSTILE)), List.of(Message.plain(HOSTILE)),
 						new HaproxyAnswer(true, Message.plain(HOSTILE), Message.plain(HOSTILE),
-								List.of(new HaproxyAnswer.Flip(Message.plain(HOSTILE), Map.of(), HOSTILE, notice.fix(),
+								List.of(new HaproxyAnswer.Flip(Message.plain(HOSTILE), Map.of(), HOSTILE,
 										notice.fix())),
 								Message.plain(HOSTILE)),
-						null, List.of(text), HOSTILE),
+						null, List.of(text)),
 				null, view.replay(),
 				new ClientSettings(List.of(Message.plain(HOSTILE)), List.of(Message.plain(HOSTILE)),
 						List.of(new ClientSettings.Driver(

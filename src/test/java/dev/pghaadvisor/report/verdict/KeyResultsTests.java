@@ -54,7 +54,6 @@ class KeyResultsTests {
 		ReportView view = WRITER.view(Recommendations.blocked());
 		assertThat(view.tiles()).isEmpty();
 		assertThat(view.why()).isEmpty();
-		assertThat(view.margin()).isEmpty();
 		assertThat(new Brief(view).whenTheLeaderDies()).isEmpty();
 		assertThat(view.title()).hasToString(said("headline.none"));
 		assertThat(new Brief(view).preview()).isEmpty();

@@ -46,7 +46,8 @@ class SmallZipRoutesTests {
 			assertThat(this.mvc.get().uri(route + "files=config")).hasStatus(400);
 		}
 		assertThat(this.mvc.get().uri(report)).model()
-			.extractingByKey("smallZip")
+			.extractingByKey("stored")
+			.extracting("smallZip")
 			.asString()
 			.contains("offered=true", said("verdict.sites.one"));
 		assertThat(post("/api/v1/bundle.zip?files=", request)).hasStatus(400)

@@ -19,7 +19,6 @@ import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -77,16 +76,6 @@ class MessagesTests {
 		Message reworded = new Message("rule.routed-needs-haproxy.because", List.of(), "Other words.");
 		assertThat(translator.render(reworded, Locale.GERMAN)).contains("Subnetz");
 		assertThat(translator.render(reworded, Locale.ENGLISH)).isEqualTo("Other words.");
-	}
-
-	@Test
-	void aStoredMessageIsRenderedFromItsArguments() {
-		Message message = Message.of("hardware.needed", Message.of("hardware.size", 1024, 4, 50));
-		Message stored = JsonMapper.shared().readValue(JsonMapper.shared().writeValueAsString(message), Message.class);
-		assertThat(stored).isEqualTo(message)
-			.hasToString("Each database host needs 1024 GB of RAM, 4 cores and 50 GB for WAL.");
-		assertThat(stored.in(Locale.GERMAN).orElseThrow()).contains("1024 GB", "4 Kerne");
-
 	}
 
 	private static Set<String> arguments(String text) {

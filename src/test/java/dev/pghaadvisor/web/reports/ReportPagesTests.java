@@ -3,9 +3,7 @@ package dev.pghaadvisor.web.reports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
@@ -166,25 +164,6 @@ class ReportPagesTests {
 	}
 
 	@Test
-	void aReportBasedOnOldRulesShowsTheCurrentAdvice() {
-		// Today's report counts the stored answers as given, so these are all given.
-		String[] settled = Recommendations.simple()
-			.settled()
-			.entrySet()
-			.stream()
-			.flatMap((answer) -> Stream.of(answer.getKey(), answer.getValue()))
-			.toArray(String[]::new);
-		String path = Forms.create(this.mvc, settled).getResponse().getHeader(HttpHeaders.LOCATION);
-		assertThat(this.mvc.get().uri(path)).bodyText().doesNotContain("What has changed since");
-		this.database.sql("update report set rules_version = 'older' where token = ?")
-			.param(path.substring("/r/".length()))
-			.update();
-		assertThat(this.mvc.get().uri(path)).hasStatusOk()
-			.bodyText()
-			.contains("What has changed since", "A new report would give the same advice");
-	}
-
-	@Test
 	void answersNamesAndAddressesCanBeReusedFromAReport() {
 		String path = Forms
 			.create(this.mvc, "addresses", "with", "criticality", "lab", "cluster", "orders", "applicationCidrs",
@@ -315,7 +294,7 @@ class ReportPagesTests {
 			.getResponse()
 			.getHeader(HttpHeaders.LOCATION);
 		assertThat(this.mvc.get().uri(path)).bodyText()
-			.contains("<title>We recommend the ", "data-report>High availability for PostgreSQL</h1>")
+			.contains("<title>We recommend the ", ">High availability for PostgreSQL</h1>")
 			.doesNotContain("orders");
 	}
 

@@ -9,11 +9,14 @@ import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.store.Snapshot;
+import dev.pghaadvisor.store.StoredFiles;
 import dev.pghaadvisor.store.StoredReport;
 import dev.pghaadvisor.web.input.Drafts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.util.MultiValueMap;
 
@@ -51,18 +54,12 @@ class RevisionTests {
 			.doesNotContainKeys("derive", "design");
 	}
 
-	@Test
-	void anOffersQueryKeepsItsMeaning() {
-		Revision revision = revision(Recommendations.generated(Map.of(), Map.of("size", "full-3")), Map.of());
-
-		assertThat(revision.query("derive=all&rpo=zero")).isEqualTo("rpo=zero");
-		assertThat(revision.query("rpo=zero")).contains("backups=none", "rpo=zero");
-	}
-
 	private Revision revision(Recommendation then, Map<String, String> entered) {
 		return new Revision(ADVISOR, this.drafts,
-				new StoredReport("token", Instant.EPOCH, "earlier", "earlier", new ReportWriter(ADVISOR).view(then),
-						then.advice().answers().unusual(), then.inventory(), null, null, SmallZip.NONE, entered));
+				new StoredReport("token", Instant.EPOCH, "earlier", "earlier",
+						new Snapshot(JsonMapper.shared().valueToTree(new ReportWriter(ADVISOR).view(then))),
+						then.advice().answers().unusual(), then.inventory(), null, null, SmallZip.NONE, entered,
+						new StoredFiles(new byte[0])));
 	}
 
 }

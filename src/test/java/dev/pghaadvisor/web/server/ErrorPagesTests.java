@@ -39,8 +39,7 @@ class ErrorPagesTests {
 	void aMalformedUrlReturnsAPageWithCspAndNoInlineStyles(String address) throws IOException {
 		String answer = raw(address, "text/html");
 		assertThat(answer).startsWith("HTTP/1.1 400")
-			.contains("Content-Security-Policy: " + SecurityConfiguration.CONTENT_SECURITY_POLICY, "nosniff",
-					"This request cannot be read")
+			.contains("Content-Security-Policy: " + ContentPolicy.USUAL, "nosniff", "This request cannot be read")
 			.doesNotContain("<style", "Tomcat", "Exception");
 	}
 

@@ -24,7 +24,7 @@ class PolicyTests {
 	void everyPageHasTheCspHeaderAndNoInlineCode(String path) {
 		MvcTestResult result = this.mvc.get().uri(path).exchange();
 		assertThat(result).hasStatusOk();
-		assertThat(result).headers().hasValue("Content-Security-Policy", SecurityConfiguration.CONTENT_SECURITY_POLICY);
+		assertThat(result).headers().hasValue("Content-Security-Policy", ContentPolicy.USUAL);
 		assertThat(result).bodyText()
 			.doesNotContain("<style", "style=\"", "onclick", "hx-on", "js:")
 			.doesNotContainPattern("<script(?! defer src=\"/)");

@@ -26,10 +26,6 @@
 @if(view.opening() != null)
 - ${text(view.opening().gain() + " " + view.opening().price())}
 @endif
-@for(var gain : view.decision().gains())
-
-${"\n" + text(gain.english()) + "\n"}
-@endfor
 @template.report.document.decision(view = view, offers = offers)
 @template.report.document.order(view = view, offers = offers)
 
@@ -51,14 +47,6 @@ ${"\n" + text(gain.english()) + "\n"}
 
 @for(var side : record.rejected())
 - ${text(side.title())} (${side.hosts()} hosts). ${text((record.arguments(side.design()) + " Its benefits:").strip())}${sublist(side.gains())}
-@endfor
-@endif
-@if(!record.reconsider().isEmpty())
-
-## When to reconsider
-
-@for(var change : record.reconsider())
-- ${text(String.join(" and ", change.merged()))} → ${text(change.outcome())}
 @endfor
 @endif
 

@@ -1,12 +1,11 @@
-@import dev.pghaadvisor.report.document.Brief
 @import dev.pghaadvisor.report.view.ReportView
 @import static dev.pghaadvisor.report.document.Markdown.*
 @param ReportView view
-@if(!new Brief(view).changes().isEmpty())
+@if(!view.changes().isEmpty())
 
 ## What would change it
 
-@for(var change : new Brief(view).changes())
-- ${text(String.join(" and ", change.merged()))} → ${text(change.outcome())}.
+@for(var change : view.changes())
+- ${text(String.join(" and ", change.words()))} → ${text(change.outcome().english())}.
 @endfor
 @endif

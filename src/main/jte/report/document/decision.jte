@@ -3,14 +3,14 @@
 @param ReportView view
 @param dev.pghaadvisor.report.document.WrittenOffers offers
 @if(view.design() != null)
+@if(!view.decision().requirements().isEmpty())
 
 ## ${view.decision().score()}
 
-| Requirement | You need | You get | Result |
-| --- | --- | --- | --- |
-@for(var verdict : view.decision().requirements())
-| ${text(verdict.title().english())} | ${text(String.valueOf(verdict.need()))} | ${text(verdict.reason() + offers.text(verdict))} | ${verdict.label().english()} |
+@for(var verdict : view.decision().unmet())
+- **${verdict.label().english()}: ${text(verdict.title().english())}.** ${text(verdict.reason() + offers.text(verdict))}
 @endfor
+@endif
 !{var brief = new dev.pghaadvisor.report.document.Brief(view);}
 @if(!brief.assumption().english().isEmpty())
 ${"\n" + text(brief.assumption().english())}

@@ -15,6 +15,16 @@
 - ${text(tile.about())}: **${text(tile.value())}** (${text(tile.note())})
 @endfor
 @endif
+@if(!view.decision().requirements().isEmpty())
+
+## Your requirements
+
+| Requirement | You need | You get | Result |
+| --- | --- | --- | --- |
+@for(var verdict : view.decision().requirements())
+| ${text(verdict.title().english())} | ${text(verdict.need().toString())} | ${text(verdict.reason().english())} | ${verdict.label().english()} |
+@endfor
+@endif
 @template.report.document.reasons(view = view)
 @if(view.design() != null)
 @template.report.document.notices(title = "Risks, worst first", offers = offers, notices = brief.allRisks(), cited = true)
@@ -26,6 +36,12 @@
 | --- | --- | --- |
 @for(var machine : view.machines())
 | ${text(machine.name())} | ${text(machine.address())} | ${text(String.join(", ", machine.roles()))}${machine.site().isEmpty() ? "" : ", in " + text(machine.site())} |
+@endfor
+@for(var machines : view.decision().order())
+@if(!machines.parts().english().isEmpty())
+
+${"\n" + text(machines.kind() + ": " + machines.parts())}
+@endif
 @endfor
 @endif
 @if(!view.sizes().isEmpty())

@@ -16,10 +16,6 @@
 ${text(view.summary())}
 @else
 ${text(opening.machines())}
-@for(var gain : view.decision().gains())
-
-${"\n" + text(gain.english())}
-@endfor
 
 ${"\n" + text((opening + " " + view.advised()).strip())}
 @if(brief.opensWithOtherDesign() && offers.has(other))
@@ -38,14 +34,6 @@ All names and addresses in this report are examples.${"\n"}
 @template.report.document.order(view = view, offers = offers)
 @template.report.document.why(view = view, offers = offers)
 @template.report.document.decision(view = view, offers = offers)
-@endif
-@if(!view.alternatives().setups().isEmpty())
-
-| Setup | Machines | Outage if a host is lost for good | Data at risk |
-| --- | --- | --- | --- |
-@for(var setup : view.alternatives().setups())
-| ${text(setup.name())} | ${setup.machines()} | ${text(setup.outage())} | ${text(setup.loss())} |
-@endfor
 @endif
 @template.report.document.notices(title = "Why there are no files", offers = offers, notices = view.blockers())
 @template.report.document.notices(title = "What to do", offers = offers, notices = brief.suggestions())

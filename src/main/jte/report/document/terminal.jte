@@ -27,7 +27,7 @@ ${(view.why() + " " + view.advised()).strip()}
 Why this design:
 
 @for(var topic : view.designReasons().topics())
-- ${topic.title()}: ${(topic.said() + ". " + topic.consequence()).strip() + offers.textIn(topic)}${view.designReasons().comparesDesigns() && topic.takesASide() ? " [" + topic.label() + "]" : ""}
+- ${topic.title()}: ${(topic.said() + ". " + topic.consequence()).strip() + offers.textIn(topic)}${topic.decides() ? " [" + topic.label() + "]" : ""}
 @endfor
 @endif
 @if(offers.has(view.decision().layers()))
@@ -42,12 +42,14 @@ ${brief.assumption().english()}
 We changed your answer to ${answer.id()}: ${answer.option()}
 @endfor
 @if(view.design() != null)
+@if(!view.decision().requirements().isEmpty())
 
 ${view.decision().score()}:
 
 @for(var verdict : view.decision().requirements())
 - ${InYaml.line(verdict) + offers.text(verdict)}
 @endfor
+@endif
 
 What to order:
 

@@ -10,10 +10,6 @@
 | Your answers | What follows |
 | --- | --- |
 @for(var topic : why.topics())
-| **${text(topic.title())}:** ${text(topic.said())} | ${why.comparesDesigns() && topic.takesASide() ? "**" + topic.label() + ".** " : ""}${text((topic.follows().isEmpty() ? "These answers add nothing to the setup." : topic.consequence()) + offers.textIn(topic))} |
+| **${text(topic.title())}:** ${text(topic.said())} | ${topic.decides() ? "**" + topic.label() + ".** " : ""}${text(topic.consequence() + offers.textIn(topic))} |
 @endfor
-@if(!why.ranking().english().isEmpty())
-
-${"\n" + text(why.ranking().english())}
-@endif
 @endif

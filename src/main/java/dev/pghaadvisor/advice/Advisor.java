@@ -21,6 +21,7 @@ import dev.pghaadvisor.forecast.availability.TypedAssumptions;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
@@ -152,11 +153,11 @@ public final class Advisor {
 
 	/** Like {@link #evaluate}, with an explanation that is calculated on demand. */
 	public Recommendation consult(Map<String, String> answers, Map<String, ?> inventory) {
-		return explain(evaluate(answers, inventory));
+		return consult(Intent.of(Answers.of(questionnaire(), answers), inventory));
 	}
 
 	public Recommendation consult(Intent asked) {
-		return explain(evaluate(asked));
+		return explain(evaluate(asked), asked.layout().cluster());
 	}
 
 	/**
@@ -165,12 +166,13 @@ public final class Advisor {
 	public Recommendation assuming(Recommendation recommendation, TypedAssumptions typed) {
 		Assessment cluster = recommendation.assessment();
 		return (cluster == null || cluster.typed().equals(typed)) ? recommendation
-				: explain(recommendation.evaluation().withCluster(this.ruleBook, cluster.assuming(typed)));
+				: explain(recommendation.evaluation().withCluster(this.ruleBook, cluster.assuming(typed)),
+						recommendation.explanation().asked());
 	}
 
-	private Recommendation explain(Evaluation evaluation) {
+	private Recommendation explain(Evaluation evaluation, AskedCluster asked) {
 		return new Recommendation(evaluation,
-				new Explanation(this.ruleBook, this.measurements, evaluation, evaluation, this.effort));
+				new Explanation(this.ruleBook, this.measurements, evaluation, evaluation, asked, this.effort));
 	}
 
 	/**
@@ -188,8 +190,8 @@ public final class Advisor {
 		});
 		Evaluation small = recommendation.evaluation()
 			.withCluster(this.ruleBook, recommendation.assess(SmallZip.plan(plan)));
-		return new Recommendation(small,
-				new Explanation(this.ruleBook, this.measurements, small, recommendation.evaluation(), this.effort));
+		return new Recommendation(small, new Explanation(this.ruleBook, this.measurements, small,
+				recommendation.evaluation(), recommendation.explanation().asked(), this.effort));
 	}
 
 	/** Returns a copy with all names and addresses replaced by example values. */
@@ -202,7 +204,7 @@ public final class Advisor {
 				recommendation.assess(Components.plan(plan.advice(), plan.shape(),
 						plan.inventory().withExampleAddresses(plan.shape()))),
 				recommendation.evaluation().notices().stream().map(LayoutNotices::anonymous).toList(),
-				recommendation.evaluation().causes()));
+				recommendation.evaluation().causes()), recommendation.explanation().asked());
 	}
 
 }

@@ -73,6 +73,11 @@ public record Evaluation(Advice advice, @Nullable Assessment assessment, List<Fi
 		return Stream.concat(this.notices.stream(), this.risks.stream()).toList();
 	}
 
+	/** The verdicts on the user's own answers, without those on our defaults. */
+	public List<Requirement> statedRequirements() {
+		return this.requirements.stream().filter((one) -> this.advice.answers().isAsked(one.question())).toList();
+	}
+
 	boolean hasLayoutNotice() {
 		return !this.notices.isEmpty() && this.notices.get(0).kind() == Finding.Kind.LAYOUT;
 	}

@@ -53,16 +53,23 @@ public final class Explanation {
 
 	private final List<Requirement> ofFullBundle;
 
-	private final List<Requirement> requirements;
+	private final List<Requirement> stated;
+
+	private final Advice advice;
+
+	private final AskedCluster asked;
 
 	private final boolean smallZip;
 
 	/**
 	 * @param full the evaluation of the full bundle, which the searches compare with
 	 */
-	Explanation(RuleBook book, DatedMeasurements measurements, Evaluation evaluation, Evaluation full, Effort effort) {
+	Explanation(RuleBook book, DatedMeasurements measurements, Evaluation evaluation, Evaluation full,
+			AskedCluster asked, Effort effort) {
+		this.asked = asked;
+		this.advice = evaluation.advice();
+		this.stated = evaluation.statedRequirements();
 		this.ofFullBundle = full.requirements();
-		this.requirements = evaluation.requirements();
 		this.book = book;
 		Advice advice = evaluation.advice();
 		// If the design is already fixed, different answers can't change it.
@@ -82,7 +89,7 @@ public final class Explanation {
 		Supplier<Settings> others = SingletonSupplier
 			.of(() -> book.settings(advice.answers(), cluster.shape().design().other()));
 		Assessment whole = Objects.requireNonNull(full.assessment());
-		TradeOffs alternatives = new TradeOffs(book, full, new Trial(whole), new Trials(book, whole, effort));
+		TradeOffs alternatives = new TradeOffs(book, full, asked, new Trial(whole), new Trials(book, whole, effort));
 		this.otherDesign = SingletonSupplier.of(() -> OtherDesign.of(cluster, others.get(), alternatives));
 		this.ownForecast = SingletonSupplier
 			.of(() -> Optional.of(measurements.designForecast(cluster, cluster.plan().balancer())));
@@ -96,6 +103,9 @@ public final class Explanation {
 	/** A copy that searches for no alternatives. */
 	Explanation(Explanation whole) {
 		this.book = whole.book;
+		this.asked = whole.asked;
+		this.advice = whole.advice;
+		this.stated = whole.stated;
 		this.counterfactuals = (whole.tradeOffs != null) ? List::of : whole.counterfactuals;
 		this.otherDesign = Optional::empty;
 		this.ownForecast = whole.ownForecast;
@@ -104,7 +114,6 @@ public final class Explanation {
 		this.remedies = null;
 		this.tradeOffs = null;
 		this.ofFullBundle = whole.ofFullBundle;
-		this.requirements = whole.requirements;
 		this.smallZip = whole.smallZip;
 	}
 
@@ -158,7 +167,7 @@ public final class Explanation {
 	}
 
 	/** Returns whether a change of the answers gives a new cluster this design. */
-	public boolean leadsTo(Design design, Answers answers, Map<String, String> change) {
+	private boolean leadsTo(Design design, Answers answers, Map<String, String> change) {
 		if (this.book.design(answers, change) != design) {
 			return false;
 		}
@@ -171,11 +180,6 @@ public final class Explanation {
 			.of(change, AskedCluster.RECOMMENDED)
 			.filter((trial) -> trial.nodes().design() == design)
 			.isPresent();
-	}
-
-	/** The rules that take a side, but that a stronger one removed from the advice. */
-	public List<Finding> overruled(Advice advice) {
-		return this.book.overruled(advice);
 	}
 
 	/** Another replication mode, if it meets the same requirements. */
@@ -207,7 +211,7 @@ public final class Explanation {
 	 */
 	public Optional<Remedy> remedy(Finding warning) {
 		Map<String, String> own = warning.effect().fix();
-		return this.requirements.stream()
+		return this.stated.stream()
 			.filter((one) -> Shortfalls.isAbout(warning, one) || !own.isEmpty()
 					&& this.book.traits(warning.rule()).denies().filter(one.question()::equals).isPresent())
 			.findFirst()
@@ -215,10 +219,29 @@ public final class Explanation {
 			.filter((remedy) -> own.isEmpty() || !own.equals(remedy.answers()));
 	}
 
-	/** What a warning's fix gives up, or empty if the fix wouldn't remove the warning. */
-	public Optional<List<Message>> tradeOff(Finding warning) {
-		return (this.tradeOffs != null) ? this.tradeOffs.ofFix(warning)
-				: this.requirements.isEmpty() ? Optional.empty() : Optional.of(List.of());
+	/** Returns whether a warning's fix removes it, without making things worse. */
+	public boolean helps(Finding warning) {
+		return this.tradeOffs != null && this.tradeOffs.helps(warning);
+	}
+
+	/**
+	 * The cluster that opens if the user changes these answers, and keeps their design or
+	 * their hosts. Empty if that gives no cluster.
+	 */
+	public Optional<Result> resultOf(Map<String, String> change) {
+		if (this.tradeOffs != null) {
+			return this.tradeOffs.resultOf(change);
+		}
+		if (this.advice.design() != null) {
+			return Optional.empty();
+		}
+		Map<String, String> answers = this.advice.answers().with(change).given();
+		return Trials.plan(this.book, Answers.of(this.book.questionnaire(), answers), this.asked.toMap())
+			.map((trial) -> new Result(trial.sketch(), trial.machines(), List.of()));
+	}
+
+	AskedCluster asked() {
+		return this.asked;
 	}
 
 	/** Returns whether a design meets the same requirements as this cluster. */
@@ -245,20 +268,6 @@ public final class Explanation {
 			.orElse(List.of());
 	}
 
-	/** What an answer that leads to the other design gives up. */
-	public Optional<List<Message>> costsOfFlip(Map<String, String> change) {
-		return Optional.ofNullable(this.tradeOffs)
-			.flatMap((all) -> all.trials().of(change, AskedCluster.RECOMMENDED).map(all::ofOtherDesign));
-	}
-
-	/** The cluster that other answers would get. */
-	public Optional<Assessment> clusterWith(Map<String, String> change) {
-		return Optional.ofNullable(this.tradeOffs)
-			.filter((all) -> this.book.questionnaire().offers(change))
-			.flatMap((all) -> all.trials().of(change, AskedCluster.RECOMMENDED))
-			.map(Trial::assessment);
-	}
-
 	/**
 	 * The smaller cluster that an answer gives instead of our default, if it meets the
 	 * same requirements.
@@ -271,7 +280,7 @@ public final class Explanation {
 	public boolean repeatsAVerdict(Finding warning) {
 		WarningTraits traits = this.book.traits(warning.rule());
 		String question = traits.denies().or(traits::repeats).orElse("");
-		return this.requirements.stream()
+		return this.stated.stream()
 			.anyMatch((one) -> one.question().equals(question) || Shortfalls.isAbout(warning, one));
 	}
 

@@ -48,6 +48,7 @@ final class PlanWarnings {
 			.sorted(Comparator.comparing((finding) -> rank(book, finding)))
 			.forEach((finding) -> warnings.add(weighed(book, finding, plan.advice().answers())));
 		plan.parts().forEach((part) -> warnings.addAll(part.concerns(plan)));
+		ThirdMachine.of(plan).ifPresent(warnings::add);
 		warnings.addAll(Shortfalls.of(cluster));
 		return warnings;
 	}

@@ -79,7 +79,7 @@ final class Remedies {
 				.forEach(
 						(nodes) -> layouts.add(new AskedCluster.Recorded(new Built(nodes, this.plan.shape().entry()))));
 		}
-		layouts.add(AskedCluster.RECOMMENDED);
+		layouts.add(this.tradeOffs.newCluster());
 		Design other = this.plan.shape().design().other();
 		AskedCluster otherDesign = new AskedCluster.New(other);
 		boolean withinReach = isWithinReach(question);
@@ -104,7 +104,7 @@ final class Remedies {
 				}
 			}
 		}
-		AskedCluster kept = own ? same : AskedCluster.RECOMMENDED;
+		AskedCluster kept = own ? same : this.tradeOffs.newCluster();
 		for (Map<String, String> change : withinReach ? lastResorts(question) : List.<Map<String, String>>of()) {
 			Optional<Trial> trial = trial(change, kept).filter(meets.and(Trial::isSound));
 			if (trial.isPresent()) {

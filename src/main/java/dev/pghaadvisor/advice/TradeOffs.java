@@ -6,19 +6,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.layout.Cause;
 import dev.pghaadvisor.advice.layout.Standing;
+import dev.pghaadvisor.advice.layout.Subject;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.outage.OutageBound;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.inventory.Built;
-import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
@@ -28,27 +29,41 @@ import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Message;
 
 /** Says what a suggested change gives up, by comparing the clusters before and after. */
-record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
+record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial current, Trials trials) {
 
 	/**
-	 * Returns empty if the warning's fix leads to no cluster, keeps the warning, or makes
+	 * Returns false if the warning's fix leads to no cluster, keeps the warning, or makes
 	 * things worse.
 	 */
-	Optional<List<Message>> ofFix(Finding warning) {
-
+	boolean helps(Finding warning) {
 		return this.trials.of(warning.effect().fix(), keptLayout())
 			.filter((trial) -> !onlyRaisesTheLimit(warning.effect().fix(), trial))
 			.map(this::outcome)
 			.filter((then) -> then.warnings().stream().noneMatch((one) -> one.rule().equals(warning.rule())))
 			.filter((then) -> improves(then) && this.current.unmet().containsAll(then.trial().missed())
 					|| isWayOut(then))
-			.map(this::givenUp);
+			.isPresent();
 	}
 
-	/** A pair on an existing etcd follows from the answers, so a link doesn't keep it. */
+	Optional<Result> resultOf(Map<String, String> change) {
+		return this.trials.of(change, keptLayout())
+			.map((trial) -> new Result(trial.sketch(), trial.machines(), of(trial)));
+	}
+
+	/**
+	 * Returns whether the cluster keeps its roles if an answer changes. A pair on an
+	 * existing etcd follows from the answers, so a link doesn't keep it.
+	 */
 	boolean hasOwnLayout() {
-		return plan().advice().given().isPresent()
-				&& !(plan().shape().hasExistingEtcd() && plan().inventory().isExample() && !this.now.hasLayoutNotice());
+		boolean pair = plan().shape().hasExistingEtcd() && plan().inventory().isExample()
+				&& !this.now.hasLayoutNotice();
+		return this.asked.isRecorded()
+				|| this.now.decision(Subject.MACHINES).cause() instanceof Cause.ByRequest && !pair;
+	}
+
+	/** A new cluster, in the design that the user chose, if any. */
+	AskedCluster newCluster() {
+		return this.asked.isRecorded() ? AskedCluster.RECOMMENDED : this.asked;
 	}
 
 	/** Negative if the trial's verdicts are better than this cluster's. */
@@ -57,13 +72,13 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 	}
 
 	/**
-	 * One server is worse, but can be enough. No remedy leads back, because none lifts
-	 * the limit to get three hosts.
+	 * One or two servers are worse, but can be enough. No remedy leads back, because none
+	 * lifts the limit to get three hosts.
 	 */
 	private boolean isWayOut(Outcome then) {
-		return then.trial().nodes().single()
-				&& plan().advice().answers().get(HostsAvailable.CHOICE) == HostsAvailable.EIGHT
+		boolean usual = plan().advice().answers().get(HostsAvailable.CHOICE) == HostsAvailable.EIGHT
 				&& plan().hosts().size() == HostsAvailable.THREE.most();
+		return then.trial().nodes().single() && (usual || ThirdMachine.isAdded(plan()));
 	}
 
 	private boolean improves(Outcome then) {
@@ -91,7 +106,8 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 				|| plan().advice().answers().get(HostsAvailable.CHOICE) != HostsAvailable.EIGHT) {
 			return Optional.empty();
 		}
-		return this.trials.of(change, AskedCluster.RECOMMENDED)
+		return this.trials.of(change, newCluster())
+			.filter((trial) -> trial.nodes().design() == nodes.design())
 			.filter((trial) -> trial.meets("layers") && trial.machines() > this.current.machines())
 			.map((trial) -> new Remedy(Stream.of(Role.ETCD, Role.HAPROXY)
 				.filter((role) -> nodes.has(role) && nodes.roles().get(0).contains(role))
@@ -100,7 +116,7 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 	}
 
 	private AskedCluster keptLayout() {
-		return hasOwnLayout() ? new AskedCluster.Recorded(Built.of(plan().shape())) : AskedCluster.RECOMMENDED;
+		return hasOwnLayout() ? new AskedCluster.Recorded(Built.of(plan().shape())) : newCluster();
 	}
 
 	/** Another replication mode, if that meets as much. */
@@ -119,7 +135,7 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 		}
 		for (HostsAvailable limit : List.of(HostsAvailable.THREE, HostsAvailable.FIVE)) {
 			Map<String, String> change = Map.of(HostsAvailable.CHOICE.id(), limit.id());
-			Optional<Trial> smaller = asGood(change, AskedCluster.RECOMMENDED)
+			Optional<Trial> smaller = asGood(change, newCluster())
 				.filter((trial) -> trial.nodes().design() == plan().shape().design()
 						&& trial.nodes().hosts() < plan().hosts().size() && !trial.isLessDurableThan(this.current));
 			if (smaller.isPresent()) {
@@ -139,7 +155,7 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 			return Optional.empty();
 		}
 		Map<String, String> change = Map.of(question, option);
-		return asGood(change, AskedCluster.RECOMMENDED).filter((trial) -> trial.machines() < this.current.machines())
+		return asGood(change, newCluster()).filter((trial) -> trial.machines() < this.current.machines())
 			.map((trial) -> new Remedy(
 					Message.of("offer.smaller." + question + "." + option, trial.machines(), this.current.machines()),
 					change, of(trial)));
@@ -183,75 +199,53 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 	}
 
 	private List<Message> givenUp(Outcome then) {
-		ClusterPlan after = then.trial().sketch();
-		List<Message> costs = new ArrayList<>();
-		List<String> unmet = this.current.unmet();
-		List<Message> lost = then.trial()
-			.unmet()
-			.stream()
-			.filter((question) -> !unmet.contains(question)
-					|| then.trial().missed().contains(question) && !this.current.missed().contains(question))
-			.map((question) -> Message.of("requirement." + question))
-			.toList();
-		if (!lost.isEmpty()) {
-			costs.add((lost.size() == 1) ? Message.of("trade.requirement", lost.get(0))
-					: Message.of("trade.requirements", Message.quoted(lost)));
+		List<Message> costs = new ArrayList<>(lostRequirements(then.trial()));
+		costs.addAll(lostProtection(then));
+		costs.addAll(sharedLayers(then.trial().nodes()));
+		longerOutage(then.trial()).ifPresent(costs::add);
+		if (then.trial().machines() > this.current.machines()) {
+			costs.add(Message.of("trade.machines", then.trial().machines(), this.current.machines()));
 		}
-		if (after.shape().single() && !plan().shape().single()) {
-			costs.add(Message.of("trade.failover"));
-		}
-		else if (after.shape().design() == Design.SIMPLE && plan().shape().design() == Design.FULL) {
-			costs.add(Message.of("trade.haproxy"));
-		}
-		int copies = after.shape().nodes().databases();
-		if (copies > 1 && copies < plan().shape().nodes().databases() && !then.warnsOfOneReplica()) {
-			costs.add(Message.of("trade.copies", copies, plan().shape().nodes().databases()));
-		}
-		costs.addAll(failoverLimits(after));
-		costs.addAll(sharedLayers(after.shape().nodes()));
-		if (after.advice().answers().is("network", "routed") && after.shape().entry() == ClientAccess.KEEPALIVED
-				&& plan().shape().entry() != ClientAccess.KEEPALIVED) {
-			costs.add(Message.of("trade.shared-subnet"));
-		}
-		costs.addAll(waits(then.trial()));
-		if (plan().shape().addOns().backedUp() && !after.shape().addOns().backedUp()) {
-			costs.add(Message.of("verdict.backups.lacking"));
-		}
-		costs.addAll(figures(then.trial()));
 		// One server has every risk of a cluster, only without these warnings.
-		if (plan().shape().single()) {
-			return costs;
+		if (!plan().shape().single()) {
+			newRisks(then).forEach((risk) -> costs.add(cost(risk)));
 		}
-		Set<String> known = this.now.warnings().stream().map(Finding::rule).collect(Collectors.toSet());
-		then.warnings()
-			.stream()
-			.filter((one) -> one.effect() instanceof Effect.Warn warn && warn.harm() != Harm.NOTE)
-			.filter((one) -> !known.contains(one.rule()))
-			// Two rules can give the same warning.
-			.filter((one) -> this.now.warnings().stream().noneMatch((old) -> old.message().equals(one.message())))
-			.filter((one) -> !(unmet.contains("rto")
-					&& this.book.traits(one.rule()).denies().equals(Optional.of("rto"))))
-			.forEach((one) -> costs.add(cost(one)));
 		return costs.stream().distinct().toList();
 	}
 
-	/**
-	 * A synchronous cluster already pays the throughput that strict mode's warning names.
-	 */
-	private Message cost(Finding warning) {
-		boolean paid = plan().synchronous().on() && warning.rule().startsWith("commits-wait-without-");
-		return paid ? Message.of("trade.writes-stop") : warning.headline();
+	private List<Message> lostRequirements(Trial then) {
+		List<Message> lost = then.unmet()
+			.stream()
+			.filter(plan().advice().answers()::isAsked)
+			.filter((question) -> this.current.meets(question)
+					|| then.missed().contains(question) && !this.current.missed().contains(question))
+			.map((question) -> Message.of("requirement." + question))
+			.toList();
+		if (lost.isEmpty()) {
+			return List.of();
+		}
+		return List.of((lost.size() == 1) ? Message.of("trade.requirement", lost.get(0))
+				: Message.of("trade.requirements", Message.quoted(lost)));
 	}
 
-	/** When the offered cluster doesn't fail over, although it meets the requirements. */
-	private List<Message> failoverLimits(ClusterPlan after) {
-		if (plan().shape().single() && !plan().hasStandbyServer() && after.hasStandbyServer()) {
-			boolean officeHours = after.advice().answers().is("team", "generalist");
-			return List.of(Message.of(officeHours ? "trade.by-hand.office-hours" : "trade.by-hand"));
-		}
-		int members = this.current.nodes().etcdMembers();
-		return (members > 3 && after.shape().nodes().etcdMembers() == 3)
-				? List.of(Message.of("trade.etcd-members", members)) : List.of();
+	private List<Message> lostProtection(Outcome then) {
+		Shape before = plan().shape();
+		Shape after = then.trial().sketch().shape();
+		int copies = after.nodes().databases();
+		boolean backups = before.addOns().backedUp() && !after.addOns().backedUp();
+		return Stream
+			.of(Message.of("trade.failover").when(after.single() && !before.single()),
+					Message.of("trade.haproxy")
+						.when(!after.single() && after.design() == Design.SIMPLE && before.design() == Design.FULL),
+					Message.of("trade.copies", copies, before.nodes().databases())
+						.when(copies > 1 && copies < before.nodes().databases() && !then.warnsOfOneReplica()),
+					Message.of("trade.etcd-members", before.nodes().etcdMembers())
+						.when(before.nodes().etcdMembers() > 3 && after.nodes().etcdMembers() == 3),
+					Message.of("trade.writes-stop")
+						.when(before.single() && then.trial().sketch().synchronous().strict() && !after.single()),
+					Message.of("verdict.backups.lacking").when(backups))
+			.filter((cost) -> !cost.equals(Message.NONE))
+			.toList();
 	}
 
 	/** What is lost if a layer moves from its own hosts to the database hosts. */
@@ -263,39 +257,31 @@ record TradeOffs(RuleBook book, Evaluation now, Trial current, Trials trials) {
 			.toList();
 	}
 
-	private List<Message> waits(Trial trial) {
-		ClusterPlan after = trial.sketch();
-		List<Message> costs = new ArrayList<>();
-		if (after.synchronous().on() && !plan().synchronous().on()) {
-			costs.add(Message.of("trade.commits-stall"));
-		}
-		if (after.synchronous().strict() && !plan().synchronous().strict() && after.shape().addOns().backedUp()) {
-			costs.add(Message.of(after.shape().platform().installed() ? "trade.restore" : "trade.restore-clone"));
-		}
-		if (trial.assessment().survival().spansSites() && !this.current.assessment().survival().spansSites()) {
-			costs.add(Message.of("limit.distance.databases"));
-		}
-		return costs;
+	private Optional<Message> longerOutage(Trial then) {
+		OutageBound before = this.current.assessment().outage();
+		OutageBound after = then.assessment().outage();
+		boolean longer = !before.unbounded() && !after.unbounded()
+				&& after.seconds() > before.seconds() + Trial.SAME_OUTAGE_SECONDS;
+		return longer ? Optional.of(Message.of("trade.outage", after.seconds(), before.seconds())) : Optional.empty();
 	}
 
-	private List<Message> figures(Trial after) {
-		List<Message> costs = new ArrayList<>();
-		OutageBound before = this.current.assessment().outage();
-		OutageBound outage = after.assessment().outage();
-		if (!before.unbounded() && !outage.unbounded()
-				&& outage.seconds() > before.seconds() + Trial.SAME_OUTAGE_SECONDS) {
-			costs.add(Message.of("trade.outage", outage.seconds(), before.seconds()));
-		}
+	/** The page that opens lists the lesser risks too. */
+	private Stream<Finding> newRisks(Outcome then) {
+		return then.warnings()
+			.stream()
+			.filter((one) -> one.effect() instanceof Effect.Warn warn && warn.harm().compareTo(Harm.SERIOUS) <= 0)
+			// Two rules can give the same warning.
+			.filter((one) -> this.now.warnings()
+				.stream()
+				.noneMatch((old) -> old.rule().equals(one.rule()) || old.message().equals(one.message())))
+			.filter((one) -> this.current.meets("rto")
+					|| !this.book.traits(one.rule()).denies().equals(Optional.of("rto")));
+	}
 
-		if (after.machines() > this.current.machines()) {
-			costs.add(Message.of("trade.machines", after.machines(), this.current.machines()));
-			if (after.nodes().hasWitness() && !this.current.nodes().hasWitness()) {
-				boolean keepsBackups = after.assessment().shape().addOns().backupHost()
-						&& !after.assessment().shape().extraBackupHost();
-				costs.add(Message.of(keepsBackups ? "trade.witness-with-backups" : "trade.witness"));
-			}
-		}
-		return costs;
+	/** Strict mode's warning also names its throughput, which protects nothing. */
+	private static Message cost(Finding warning) {
+		return warning.rule().startsWith("commits-wait-without-") ? Message.of("trade.writes-stop")
+				: warning.headline();
 	}
 
 	private record Outcome(Trial trial, List<Finding> warnings) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 import dev.pghaadvisor.advice.intent.ImpliedAnswers;
 import dev.pghaadvisor.advice.intent.Intent;
@@ -56,15 +57,11 @@ final class Trials {
 			this.plan.inventory()
 				.find(InventoryFields.DATABASE_SIZE_GB)
 				.ifPresent((size) -> inventory.put(StatedSize.FIELD, size));
-			try {
-				// The answers of a kept layout already have the implied ones.
-				Intent intent = cluster.isRecorded() ? Intent.of(answers.knowing(Map.of()).with(change), inventory)
-						: ImpliedAnswers.addTo(Intent.of(read(asked), inventory));
-				return new Planner(this.book, intent).trial().map((trial) -> trial.assuming(this.typed));
-			}
-			catch (InvalidInventoryException ex) {
-				return Optional.empty();
-			}
+			// The answers of a kept layout already have the implied ones.
+			Optional<Trial> trial = cluster.isRecorded()
+					? plan(this.book, () -> Intent.of(answers.knowing(Map.of()).with(change), inventory))
+					: plan(this.book, read(asked), inventory);
+			return trial.map((one) -> one.assuming(this.typed));
 		});
 	}
 
@@ -72,6 +69,20 @@ final class Trials {
 		Questionnaire questionnaire = this.book.questionnaire();
 		return this.plan.advice().answers().isRecorded() ? Answers.recorded(questionnaire, asked)
 				: Answers.of(questionnaire, asked);
+	}
+
+	/** Plans a request as {@link Advisor#evaluate} does, without its files. */
+	static Optional<Trial> plan(RuleBook book, Answers answers, Map<String, ?> inventory) {
+		return plan(book, () -> ImpliedAnswers.addTo(Intent.of(answers, inventory)));
+	}
+
+	private static Optional<Trial> plan(RuleBook book, Supplier<Intent> intent) {
+		try {
+			return new Planner(book, intent.get()).trial();
+		}
+		catch (InvalidInventoryException ex) {
+			return Optional.empty();
+		}
 	}
 
 }

@@ -102,7 +102,7 @@ class RequirementsTests {
 		Recommendation advice = wizard("rpo=zero", hosts("postgresql etcd", "postgresql etcd", "etcd"));
 		assertThat(advice.plan().synchronous().strict()).isFalse();
 		assertThat(advice.explanation().remedy(verdict(advice, "rpo")).orElseThrow().inYaml())
-			.contains("give db3 the role postgresql", said("trade.restore"), said("trade.writes-stop"));
+			.contains("give db3 the role postgresql", said("trade.writes-stop"));
 		assertThat(advice.warnings()).extracting(Finding::rule).contains("one-replica-only");
 		assertThat(ADVISOR.withExampleAddresses(advice).warnings().toString()).doesNotContain("db1");
 	}

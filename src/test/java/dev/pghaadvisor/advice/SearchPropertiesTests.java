@@ -228,7 +228,7 @@ class SearchPropertiesTests {
 				advice.requirements().stream().flatMap((one) -> explanation.remedy(one).stream()).map(Remedy::answers),
 				advice.warnings()
 					.stream()
-					.filter((one) -> !one.effect().fix().isEmpty() && explanation.tradeOff(one).isPresent())
+					.filter((one) -> !one.effect().fix().isEmpty() && explanation.helps(one))
 					.map((one) -> one.effect().fix()))
 			.filter((change) -> !change.isEmpty());
 	}

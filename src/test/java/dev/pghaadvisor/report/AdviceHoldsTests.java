@@ -97,7 +97,8 @@ class AdviceHoldsTests {
 				List<String> expected = new ArrayList<>();
 				strengths.forEach((words, has) -> expected
 					.addAll((has.test(now.plan()) && !has.test(then.plan())) ? List.of(words) : List.of()));
-				unmet(then).filter((question) -> unmet(now).noneMatch(question::equals))
+				unmet(then).filter(now.advice().answers()::isAsked)
+					.filter((question) -> unmet(now).noneMatch(question::equals))
 					.forEach((question) -> expected.add("“" + Message.of("requirement." + question) + "”"));
 				expected.stream()
 					.filter((words) -> !costs.matches(".*(" + words + ").*"))

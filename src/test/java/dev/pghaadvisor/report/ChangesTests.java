@@ -1,6 +1,5 @@
 package dev.pghaadvisor.report;
 
-import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.advice.Advisor;
@@ -21,20 +20,11 @@ class ChangesTests {
 	private final ReportWriter writer = new ReportWriter(this.advisor);
 
 	@Test
-	void listsSmallSingleAnswerChangesFirst() {
-		List<ReportView.Change> changes = view(Map.of()).changes();
-		List<Boolean> near = changes.stream().map(ReportView.Change::near).toList();
-		assertThat(near).contains(true, false).isSortedAccordingTo((one, other) -> Boolean.compare(other, one));
-		assertThat(changes.get(0).answers()).hasSize(1);
-		assertThat(changes).filteredOn((change) -> !Boolean.TRUE.equals(change.near()))
-			.extracting((change) -> change.answers().toString())
-			.contains("{criticality=lab}");
-	}
-
-	@Test
-	void marksTwoAnswerChangesAsNearIfNoSmallerChangeExists() {
-		assertThat(view(Map.of("hosts", "two", "host-failures", "two")).changes()).isNotEmpty()
-			.allMatch((change) -> Boolean.TRUE.equals(change.near()));
+	void onlyBlockedAnswersGetChangesAndEachNamesItsResult() {
+		assertThat(view(Map.of()).changes()).isEmpty();
+		assertThat(view(Map.of("hosts", "two", "host-failures", "two")).changes())
+			.map((change) -> change.query() + " " + change.outcome())
+			.contains("host-failures=one&hosts=two " + said("outcome.full", 3));
 	}
 
 	@Test

@@ -67,11 +67,11 @@ class RecommendedClusterTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "hosts=two&backups=own, {action.hosts.two-and-witness}",
-			"hosts=two&sites=two, {action.sites.two-and-witness}",
-			"network=other-cloud&load-balancer=none, {action.load-balancer.existing}",
-			"availability=99.99, {action.team.dba-on-call}", "hosts=two&rpo=zero, Use three hosts",
-			"read-scaling=now&read-age=minutes, {action.read-age.reports}" })
+	@CsvSource({ "hosts=two&backups=own&rto=60s, {action.pair}; {action.add-haproxy}",
+			"hosts=two&sites=two&rto=60s, {action.sites.two-and-witness}; {action.pair}; {action.add-haproxy}",
+			"network=other-cloud&load-balancer=none&drivers=single-host, {action.load-balancer.existing}",
+			"availability=99.99, {action.team.dba-on-call}", "hosts=two&rpo=zero, {action.databases:3}",
+			"read-scaling=now&read-age=minutes&rto=60s, {action.read-age.reports}" })
 	void aRemedyIsOneActionThatMeetsEverything(String query, @Worded String label) {
 		ReportView.Fix fix = view(consult(query, Map.of())).decision().unmet().get(0).fix();
 		assertThat(fix.words()).isEqualTo(label);
@@ -121,7 +121,7 @@ class RecommendedClusterTests {
 	@Test
 	void theTimeToRepairAServerFollowsTheSize() {
 		// 9000 GB take 20 hours at 1 Gbit/s, plus the restart.
-		assertThat(view(consult("", Map.of("databaseSizeGb", 9000))).decision().gains().toString()).contains("21 h");
+		assertThat(consult("", Map.of("databaseSizeGb", 9000)).assessment().repairHours()).isEqualTo(21);
 	}
 
 	private static Recommendation consult(String query, Map<String, ?> inventory) {

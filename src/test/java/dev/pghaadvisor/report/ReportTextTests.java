@@ -20,30 +20,38 @@ class ReportTextTests {
 			sites=two-and-witness | {row.machines.site-pairs} |
 			sites=two-and-witness | {offer.smaller.replication.sync:4:6} | {row.replication.for-need}
 			host-failures=two | {row.machines.spare} |
-			criticality=business | {recovery.restore-with-replica} | Either
+			criticality=business | {recovery.restore} | Either
 			criticality=business | You can lose committed transactions | your target is
-			criticality=business | {tile.heaviest.disk:16 h} | earlier files
-			criticality=internal&rpo=minutes | {trade.commits-stall} | {action.replication.sync}
+			criticality=business | {recovery.until-freed} | earlier files
+			criticality=internal&rpo=minutes | {trade.writes-stop} | {action.replication.sync}
 			availability=best-effort | {tile.leaves-out} |
 			availability=99.99 | {row.decides.strict-sla-favours-full} | article
-			hosts=two | {row.backups.witness} | No backups
-			hosts=one | {decision.score:5:7} | Consequence
-			hosts=one&backups=none | {verdict.availability.only-copy.unasked} | depends on who is on call
-			hosts=one&backups=none&criticality=internal | {price.only-copy} |
-			team=dba-on-call&failure-domains=shared | {tile.heaviest.hosts:4 h} | depends on who is on call
+			hosts=two | {third-machine.message} | No backups
+			hosts=one | {decision.score:1:1} | Consequence
+			hosts=one&backups=none&availability=99.9 | {verdict.availability.only-copy} | depends on who is on call
+			hosts=one&backups=none&criticality=internal | {price.one-server} |
+			team=dba-on-call&failure-domains=shared | {recovery.until-rebuilt} | depends on who is on call
 			drivers=multi-host&sites=two-and-witness&hosts=three | only have one replica |
-			hosts=one | {row.entry.server} | our defaults
-			hosts=two&backups=own | usually none |
-			network=routed&hosts=three&drivers=single-host | {verdict.drivers.every-address} | {row.entry.multi-host}
+			hosts=one | {row.entry.direct} | our defaults
+			hosts=two&backups=own | {price.promotion} | usually none
+			network=routed&hosts=three&drivers=single-host | {row.entry.no-address} | {row.entry.multi-host}
 			network=aws | {row.entry.cloud} | Keepalived
 			network=aws&rto=30s | {contest.closer.full:45:55} | recommend the simple
 			rpo=zero&sites=two | {action.sites.two-and-witness} | Add a small witness
 			availability=99.9&team=none | {action.team.generalist} | No design can meet
 			sites=three | {recovery.if.leaders-site} | {recovery.if.site}
 			sites=three | {limit.distance} | hypervisor
-			sites=two-and-witness | {limit.other-site} | hypervisor
-			platform=rhel-9 | {verdict.monitoring.lacking} | Consequence
+			sites=two-and-witness | {limit.distance.databases} | hypervisor
+			platform=rhel-9 | {tile.needs-monitoring} | Consequence
 			platform=ubuntu-24 | {platform.not-tried.project} | PGDG
+			sites=three | {row.entry.one-subnet} |
+			sites=three | {order.site:site2} |
+			sites=two | {order.second-site:pg1-b} | {row.entry.one-subnet}
+			hosts=two&backups=s3&drivers=multi-host | {row.entry.both-listed} | {row.entry.other-address}
+			sites=two&existing-data=same | {existing.add-site-later} | All hosts must be new
+			read-scaling=now | {row.reads.age:10} | {row.reads.any-age}
+			criticality=internal&rpo=zero&hosts=two | {tile.second-failure} | you lose at most
+			platform=rhel-9 | We recommend the full design | Not covered
 			existing-data=same | {step.mark-old-server} | {step.reuse-old-server}
 			""")
 	void aReportSaysThisOnceAndNeverThat(String query, @Worded String once, @Worded String never) {

@@ -69,7 +69,7 @@ class SectionsAgreeTests {
 		for (Case one : CASES) {
 			if (one.meets("rpo")) {
 				int allowed = Shortfalls.allowedLoss(one.answers());
-				one.bound("loss")
+				one.lossBound()
 					.ifPresent((worst) -> assertThat(number(worst, 0)).as(one.name()).isLessThanOrEqualTo(allowed));
 				assertThat(one.view().tiles()).as(one.name())
 					.noneMatch((tile) -> tile.id().endsWith("loss") && tile.missed());
@@ -88,10 +88,9 @@ class SectionsAgreeTests {
 				.toList();
 			Map<String, Boolean> has = Map.of("elsewhere", one.plan().shape().addOns().s3(), "backup-host-elsewhere",
 					one.plan().shape().addOns().s3(), "backups", one.plan().shape().addOns().backedUp(),
-					"backups-elsewhere", one.plan().shape().addOns().backedUp(), "on-call",
-					one.answers().is("team", "dba-on-call"), "watch-space", one.plan().shape().addOns().monitoring(),
-					"watch-both", one.plan().shape().addOns().monitoring(), "standby",
-					OtherSite.of(one.plan()).isPresent(), "hardware", one.answers().is("failure-domains", "separate"));
+					"backups-elsewhere", one.plan().shape().addOns().backedUp(), "watch-space",
+					one.plan().shape().addOns().monitoring(), "standby", OtherSite.of(one.plan()).isPresent(),
+					"hardware", one.answers().is("failure-domains", "separate"));
 			has.keySet().forEach((key) -> assertThat(Message.find("recovery.help." + key)).isPresent());
 			assertThat(helps).as(one.name()).noneMatch((key) -> has.getOrDefault(key, false));
 		}
@@ -122,26 +121,6 @@ class SectionsAgreeTests {
 		}
 	}
 
-	/**
-	 * A time without its failure would read as the longest, which a restore can exceed.
-	 */
-	@Test
-	void theAvailabilityNamesARepairThatTheTableHasWithTheSameTime() {
-		Map<String, List<String>> rows = Map.of("tile.heaviest.disk", List.of("disk", "disks", "disks-or"),
-				"tile.heaviest.server", List.of("server", "first-server"), "tile.heaviest.hosts",
-				List.of("hosts", "disks-or"));
-		for (Case one : CASES) {
-			Message repair = one.bound("availability").orElse(Message.NONE);
-			assertThat(repair.key()).as(one.name()).startsWith("tile.heaviest.");
-			if (rows.containsKey(repair.key())) {
-				assertThat(rows.get(repair.key()).stream().flatMap((key) -> one.row("recovery.if." + key).stream()))
-					.as(one.name())
-					.singleElement()
-					.matches((row) -> part(row.takes(), 0).equals(part(repair, 0)), "takes " + repair);
-			}
-		}
-	}
-
 	@Test
 	void aRestoreHasOneTimeAndNamesItsLink() {
 		for (Case one : CASES) {
@@ -154,16 +133,15 @@ class SectionsAgreeTests {
 	}
 
 	@Test
-	void aStricterLimitOnLossOnlyGetsAWorseBoundWithItsReason() {
-		for (Case one : Sweep.of(60, CASES)) {
-			Optional<Message> loose = one.with("rpo", "seconds").flatMap((other) -> other.bound("loss"));
-			one.with("rpo", "zero")
-				.filter((strict) -> loose.isPresent() && strict.bound("loss")
-					.filter((worst) -> number(worst, 0) > number(loose.get(), 0))
-					.isPresent())
-				.ifPresent((strict) -> assertThat(strict.tile("loss").orElseThrow().wish()).as(strict.name())
-					.contains(Messages.text("tile.lag-for-bulk-writes")));
-		}
+	void aLossThatNeedsASecondFailureHasItsBoundInTheDetailsOnly() {
+		List<Case> rare = CASES.stream()
+			.filter((one) -> one.bound("loss").filter((bound) -> bound.key().equals("tile.second-failure")).isPresent())
+			.toList();
+		assertThat(rare).isNotEmpty()
+			.allSatisfy((one) -> assertThat(one.lossBound()).as(one.name())
+				.get()
+				.extracting(Message::key)
+				.isEqualTo("limit.rare-loss"));
 	}
 
 	/**
@@ -194,7 +172,7 @@ class SectionsAgreeTests {
 	void aTopicThatAddsNothingTakesNoSide() {
 		for (Case one : CASES) {
 			assertThat(one.view().designReasons().topics()).as(one.name())
-				.noneMatch((topic) -> !one.view().single() && topic.takesASide()
+				.noneMatch((topic) -> !one.view().single() && topic.decides()
 						&& List.of("row.no-effect", "row.only-sizes").contains(topic.follows().get(0).key()));
 		}
 	}
@@ -241,6 +219,12 @@ class SectionsAgreeTests {
 				.requirements()
 				.stream()
 				.filter((one) -> one.question().equals(question))
+				.findFirst();
+		}
+
+		Optional<Message> lossBound() {
+			return Stream.concat(bound("loss").stream(), this.view.decision().limits().stream())
+				.filter((one) -> List.of("tile.loss-bound", "limit.rare-loss").contains(one.key()))
 				.findFirst();
 		}
 

@@ -11,9 +11,7 @@ import dev.pghaadvisor.forecast.requirement.Requirements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Questionnaire;
-import dev.pghaadvisor.report.document.Brief;
 import dev.pghaadvisor.report.document.InYaml;
-import dev.pghaadvisor.report.offers.Offers;
 import dev.pghaadvisor.report.view.Decision;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.support.Worded;
@@ -25,7 +23,6 @@ import static dev.pghaadvisor.support.Sentences.ANY;
 import static dev.pghaadvisor.support.Sentences.existing;
 import static dev.pghaadvisor.support.Sentences.said;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 /** Every machine serves a stated need, and only stated needs are scored. */
 class SmallestClusterTests {
@@ -70,18 +67,15 @@ class SmallestClusterTests {
 			"replication=quorum, rpo", "platform=rhel-9, monitoring", "team=none, availability" })
 	void aDefaultThatAChoiceRulesOutIsAConsequence(String query, String questions) {
 		ReportView view = view(query, Map.of());
-		assertThat(view.decision().unmet()).extracting(Decision.Verdict::question, Decision.Verdict::status)
+		assertThat(Recommendations.ADVISOR.evaluate(Recommendations.answers(query), Map.of()).requirements())
+			.filteredOn((one) -> !one.met())
+			.map((one) -> one.question() + " " + one.status().id())
 			.containsExactlyElementsOf(
-					Stream.of(questions.split(" ")).map((question) -> tuple(question, "consequence")).toList());
-		int all = view.decision().requirements().size();
-		assertThat(view.decision().score()).isEqualTo("Meets %d of %d requirements", all - questions.split(" ").length,
-				all);
+					Stream.of(questions.split(" ")).map((question) -> question + " consequence").toList());
+		assertThat(view.decision().unmet()).isEmpty();
 		assertThat(view.toString()).doesNotContain(existing("Your limit is"), said("miss.year"),
 				existing("managed PostgreSQL"), said("action.platform.debian-13"));
 		assertThat(view.tiles()).noneMatch(ReportView.Tile::missed);
-		Offers offers = new Brief(view).offers();
-		assertThat(view.designReasons().topics()).noneMatch((topic) -> view.single() && offers.of(topic) != null);
-		assertThat(view.decision().haproxy()).as("a released field of the JSON").isNotNull();
 	}
 
 	@Test

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 
 import dev.pghaadvisor.forecast.requirement.Requirement.Status;
+import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
@@ -34,11 +35,21 @@ public final class Standing {
 		if (onlyHidesDataLoss(later, best)) {
 			ignored.add("rpo");
 		}
-		Comparator<Trial> order = Comparator.comparing((Trial trial) -> countMisses(trial, ignored))
+		Comparator<Trial> order = Comparator.comparing(Standing::stopsWritesUnasked)
+			.thenComparing((trial) -> countMisses(trial, ignored))
 			.thenComparing(Standing::lacksFailover)
 			.thenComparing(Standing::countLeftToUser)
 			.thenComparing(Standing::canStopWrites);
 		return order.compare(later, best) < 0;
+	}
+
+	/** With one replica, strict mode stops writes whenever either host fails. */
+	private static boolean stopsWritesUnasked(Trial trial) {
+		Answers answers = trial.sketch().advice().answers();
+		boolean asked = answers.isAsked("replication") && answers.is("replication", "strict")
+				|| answers.isAsked("without-standby") && answers.is("without-standby", "stop");
+		return !asked && !lacksFailover(trial) && trial.sketch().synchronous().strict()
+				&& trial.assessment().outage().lost().unbounded();
 	}
 
 	/**

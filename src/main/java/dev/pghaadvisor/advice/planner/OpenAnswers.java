@@ -11,6 +11,7 @@ import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.layout.Layout;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.WitnessBackups;
+import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
 
@@ -30,6 +31,8 @@ final class OpenAnswers {
 			Map.of(ALONE, "stop"), Map.of(ALONE, "stop", MODE, "quorum"), Map.of(ALONE, "continue"), BY_NEED,
 			Map.of(ALONE, "continue", MODE, "by-need"));
 
+	private static final Map<String, String> WITNESS = Map.of("hosts", "two-and-witness");
+
 	private final Intent intent;
 
 	private final int enteredHosts;
@@ -48,7 +51,16 @@ final class OpenAnswers {
 		if ((answers.is("backups", "host", "witness") || bucketSuggested) && canAddWitness()) {
 			return answers.adjusted(ImpliedAnswers.VOTING_BACKUP_HOST);
 		}
-		return answers;
+		return needsWitness(answers) ? answers.adjusted(WITNESS) : answers;
+	}
+
+	/** The files for RHEL have no standby, so two hosts only work with a third vote. */
+	private boolean needsWitness(Answers answers) {
+		boolean twoServers = answers.is("hosts", "two") && answers.is("etcd", "none")
+				&& answers.is("host-failures", "one");
+		boolean hostsFit = this.enteredHosts == 0 || this.enteredHosts == Footprint.SIMPLE_2W.hosts();
+		return twoServers && answers.is("platform", "rhel-9", "rhel-10") && hostsFit && this.intent.isNew()
+				&& !this.intent.isSettled() && answers.questionnaire().offers(WITNESS);
 	}
 
 	/**

@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.forecast.outage.Scenario;
@@ -32,19 +31,16 @@ import dev.pghaadvisor.text.Term;
  */
 public record Brief(ReportView view) {
 
-	/** The option for "I don't know". */
-	private static final String UNKNOWN = "unknown";
-
 	/** The subnet reserved for documentation (RFC 5737). */
 	private static final String EXAMPLE_NETWORK = "192.0.2.";
-
-	/** The questions that set the targets for the three key numbers. */
-	private static final Set<String> TARGETS = Set.of("rto", "rpo", "availability");
 
 	/** The answers that we changed, except the one that {@link #assumption} explains. */
 	public List<GivenAnswer> changed() {
 		return this.view.answered("changed")
 			.stream()
+			.filter((answer) -> this.view.design() != null)
+			// The suggestion about the third machine covers the witness.
+			.filter((answer) -> !answer.option().equals("witness"))
 			.filter((answer) -> !answer.id().equals("network") || assumption().equals(Message.NONE))
 			.toList();
 	}
@@ -92,34 +88,10 @@ public record Brief(ReportView view) {
 		return new BudgetTable(Objects.requireNonNull(this.view.availability()), this.view.single());
 	}
 
-	/** The single answers that would lead to the other design. */
-	public List<ReportView.Change> flips() {
-		return this.view.changes().stream().filter((change) -> change.near() && !change.brief().isEmpty()).toList();
-	}
-
-	/**
-	 * In reports without verdicts, the questions left at "Unknown" whose real answer
-	 * could change the design.
-	 */
-	public List<String> toFindOut() {
-		return this.view.answers()
-			.stream()
-			.filter((answer) -> answer.option().equals(UNKNOWN) && this.view.decision().requirements().isEmpty())
-			.filter((answer) -> flips().stream()
-				.anyMatch((change) -> !change.answers().getOrDefault(answer.id(), UNKNOWN).equals(UNKNOWN)))
-			.map(GivenAnswer::question)
-			.toList();
-	}
-
 	/** The layers, which have no hosts if the advice is blocked. */
 	public Diagram drawing() {
 		Drawing drawing = this.view.drawing();
 		return (drawing != null) ? new Diagram(drawing) : Diagram.of(List.of(), Message.NONE);
-	}
-
-	/** The changes that alter the advice, with one for each group of similar ones. */
-	public List<ReportView.Change> changes() {
-		return this.view.changes().stream().filter((change) -> !change.merged().isEmpty()).toList();
 	}
 
 	/** The figures only hold for clients that notice a dead host. */
@@ -145,16 +117,9 @@ public record Brief(ReportView view) {
 		return this.view.tiles().stream().skip(this.view.facts().topTiles()).toList();
 	}
 
-	/**
-	 * Warnings that are too important to hide behind a tab. Missed targets are left out
-	 * if a headline figure already shows them.
-	 */
+	/** The risks that stand beside the verdict. */
 	public List<Notice> urgent() {
-		boolean shown = !this.view.decision().requirements().isEmpty() || numbers().stream().anyMatch(Tile::missed);
-		return this.view.warnings()
-			.stream()
-			.filter((notice) -> (notice.missed() && !shown) || notice.has(Harm.GRAVE))
-			.toList();
+		return this.view.warnings().stream().filter((notice) -> notice.has(Harm.GRAVE)).toList();
 	}
 
 	/** The suggestions that add something to the verdicts. */
@@ -249,16 +214,9 @@ public record Brief(ReportView view) {
 				&& this.view.machines().stream().allMatch((machine) -> machine.address().startsWith(EXAMPLE_NETWORK));
 	}
 
-	/**
-	 * Answers that were "not sure", and in reports without verdicts the targets that the
-	 * user didn't set.
-	 */
+	/** The answers that were "not sure". */
 	public List<GivenAnswer> unconfirmed() {
-		return this.view.answers()
-			.stream()
-			.filter((answer) -> answer.source().equals("assumed") || (TARGETS.contains(answer.id())
-					&& !answer.source().equals("given") && this.view.decision().requirements().isEmpty()))
-			.toList();
+		return this.view.answered("assumed");
 	}
 
 	/** Counts the hosts that run the same programs. */

@@ -9,12 +9,10 @@ import dev.pghaadvisor.report.view.ReportView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A report as an architecture decision record: context, decision, consequences,
- * alternatives and when to reconsider.
+ * A report as an architecture decision record: context, decision, consequences and
+ * alternatives.
  */
 public record DecisionRecord(ReportView view) {
-
-	private static final int MOST_CHANGES = 8;
 
 	/** The user's own answers. */
 	public List<ReportView.GivenAnswer> answered() {
@@ -64,11 +62,6 @@ public record DecisionRecord(ReportView view) {
 	/** The design that was not chosen. */
 	public List<ReportView.Side> rejected() {
 		return this.view.sides().stream().filter((side) -> !side.recommended()).toList();
-	}
-
-	/** Small changes to the answers that would change the decision. */
-	public List<ReportView.Change> reconsider() {
-		return new Brief(this.view).changes().stream().filter(ReportView.Change::near).limit(MOST_CHANGES).toList();
 	}
 
 }

@@ -1,10 +1,12 @@
 package dev.pghaadvisor.report.failures;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.DesignForecast;
 import dev.pghaadvisor.advice.OutageFigures;
@@ -14,7 +16,6 @@ import dev.pghaadvisor.forecast.evidence.RecordedLoad;
 import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.report.view.Recovery;
 import dev.pghaadvisor.text.Message;
 
@@ -76,21 +77,30 @@ final class AutomaticRecoveries {
 	private void add(Scenario scenario, String failure) {
 		this.own.of(scenario)
 			.filter((forecast) -> !forecast.unbounded())
-			.ifPresent((forecast) -> this.rows
-				.add(new Recovery.Automatic(scenario.id(), Message.of("recovery.if." + failure), usually(forecast),
-						Message.plain(OutageFigures.of(forecast, this.cluster).atMost()))));
+			.ifPresent((forecast) -> this.rows.add(new Recovery.Automatic(scenario.id(),
+					Message.of("recovery.if." + failure), usually(forecast), atMost(forecast))));
+	}
+
+	private Message usually(Forecast forecast) {
+		return ownProxy(forecast).map((proxy) -> Message.of((this.cluster.shape().entry() == ClientAccess.KEEPALIVED)
+				? "recovery.with-vip" : "recovery.with-haproxy", calculated(forecast), time(proxy)))
+			.orElseGet(() -> time(forecast));
+	}
+
+	/** A row that names two failures has the longer one's bound. */
+	private Message atMost(Forecast forecast) {
+		return Message.plain(Stream.concat(Stream.of(forecast), ownProxy(forecast).stream())
+			.map((one) -> OutageFigures.of(one, this.cluster))
+			.max(Comparator.comparing(OutageFigures::boundSeconds))
+			.orElseThrow()
+			.atMost());
 	}
 
 	/** A replica that no commit waits for only matters to the clients of its HAProxy. */
-	private Message usually(Forecast forecast) {
-		Shape shape = this.cluster.shape();
-		Optional<Forecast> proxy = this.own.of(Scenario.LB_POWEROFF);
-		if (forecast.scenario() != Scenario.REPLICA_POWEROFF || proxy.isEmpty() || !shape.entryOnDatabaseHosts()
-				|| commitsWaitForOneReplica()) {
-			return time(forecast);
-		}
-		return Message.of((shape.entry() == ClientAccess.KEEPALIVED) ? "recovery.with-vip" : "recovery.with-haproxy",
-				calculated(forecast), time(proxy.get()));
+	private Optional<Forecast> ownProxy(Forecast forecast) {
+		return this.own.of(Scenario.LB_POWEROFF)
+			.filter((proxy) -> forecast.scenario() == Scenario.REPLICA_POWEROFF
+					&& this.cluster.shape().entryOnDatabaseHosts() && !commitsWaitForOneReplica());
 	}
 
 	private Message time(Forecast forecast) {

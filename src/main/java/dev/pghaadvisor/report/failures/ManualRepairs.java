@@ -5,56 +5,44 @@ import java.util.List;
 import java.util.Optional;
 
 import dev.pghaadvisor.forecast.Assessment;
-import dev.pghaadvisor.forecast.availability.Event;
-import dev.pghaadvisor.forecast.availability.RepairTime;
 import dev.pghaadvisor.forecast.survival.ServerLoss;
 import dev.pghaadvisor.forecast.survival.Survival;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
-import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.plan.Restore;
 import dev.pghaadvisor.plan.shape.HostSlot;
 import dev.pghaadvisor.report.view.Recovery;
 import dev.pghaadvisor.text.Message;
 
 /**
- * Words the failures that need a person, with the times that the availability estimate
- * assumes.
+ * Words the failures that need a person. The details have the assumed repair times.
  */
 record ManualRepairs(Assessment cluster) {
 
 	List<Recovery.Manual> rows() {
 		List<Recovery.Manual> rows = new ArrayList<>();
-		if (this.cluster.shape().single()) {
-			rows.add(lostServer());
-			rows.add(repair(Message.of("recovery.if.disk"), Event.DISK_FULL, "watch-space"));
-		}
-		else {
-			rows.addAll(disksAndHosts());
-		}
+		rows.add(this.cluster.shape().single() ? lostServer() : new Recovery.Manual(fatalHosts(),
+				Message.of("recovery.until-rebuilt"), help(isApart() ? "replace" : "hardware")));
+		rows.add(new Recovery.Manual(Message.of("recovery.if.disk"), Message.of("recovery.until-freed"),
+				help(this.cluster.shape().addOns().monitoring() ? "load-alerts" : "watch-space")));
 		rows.add(deletedData());
 		lostSite().ifPresent(rows::add);
 		return rows;
 	}
 
+	private boolean isApart() {
+		return this.cluster.plan().advice().answers().is("failure-domains", "separate");
+	}
+
 	private Recovery.Manual lostServer() {
 		Message failure = Message.of("recovery.if.server");
 		return switch (this.cluster.serverLoss()) {
-			case LATEST_COMMITS ->
-				repair(Message.of("recovery.if.first-server"), Event.TWO_HOSTS, "practise-promotion");
-			case UNARCHIVED_WAL, SINCE_OWN_BACKUP -> repair(failure, Event.TWO_HOSTS, "standby");
-			case EVERYTHING -> new Recovery.Manual(failure,
-					Message.of("recovery.recreate", Durations.roughly(this.cluster.repair(Event.TWO_HOSTS).minutes())),
-					help("backups"));
+			case LATEST_COMMITS -> new Recovery.Manual(Message.of("recovery.if.first-server"),
+					Message.of("recovery.until-promoted"), help("practise-promotion"));
+			case UNARCHIVED_WAL, SINCE_OWN_BACKUP ->
+				new Recovery.Manual(failure, Message.of("recovery.until-replaced"), help("standby"));
+			case EVERYTHING -> new Recovery.Manual(failure, Message.of("recovery.recreate"), help("backups"));
 		};
-	}
-
-	private List<Recovery.Manual> disksAndHosts() {
-		if (this.cluster.repair(Event.DISK_FULL).equals(this.cluster.repair(Event.TWO_HOSTS))) {
-			return List.of(repair(Message.of("recovery.if.disks-or", fatalHosts()), Event.DISK_FULL, "watch-both"));
-		}
-		return List.of(repair(Message.of("recovery.if.disks"), Event.DISK_FULL, "watch-space"),
-				repair(Message.of("recovery.if.hosts", fatalHosts()), Event.TWO_HOSTS, "hardware"));
 	}
 
 	/** The fewest failed hosts that stop writes. */
@@ -73,22 +61,6 @@ record ManualRepairs(Assessment cluster) {
 				: Message.of("recovery.hosts.two");
 	}
 
-	/**
-	 * @param otherwise what helps if the repair already starts at once
-	 */
-	private Recovery.Manual repair(Message failure, Event event, String otherwise) {
-		RepairTime time = this.cluster.repair(event);
-		Message length = Durations.roughly(time.minutes());
-		if (!time.waitsForStaff()) {
-			boolean hasAlerts = otherwise.startsWith("watch-") && this.cluster.shape().addOns().monitoring();
-			return new Recovery.Manual(failure, Message.of("recovery.assumed", length),
-					help(hasAlerts ? "load-alerts" : otherwise));
-		}
-		boolean office = this.cluster.plan().advice().answers().is("team", "generalist");
-		return new Recovery.Manual(failure, Message.of(office ? "recovery.office-hours" : "recovery.no-staff", length),
-				Message.of("recovery.help.on-call", Durations.roughly(time.minutesOnCall())));
-	}
-
 	private Recovery.Manual deletedData() {
 		Message failure = Message.of("recovery.if.deleted");
 		return switch (this.cluster.totalLoss()) {
@@ -101,13 +73,7 @@ record ManualRepairs(Assessment cluster) {
 
 	private Message restore() {
 		Restore restore = Restore.of(this.cluster.plan());
-		Message time = Durations.calculated(restore.minutes());
-		if (restore.waitsForClone()) {
-			return Message.of("recovery.restore-and-clone", time, restore.link(),
-					Rebuild.of(this.cluster.plan()).speed());
-		}
-		return Message.of((restore.copies() > 1) ? "recovery.restore-with-replica" : "recovery.restore", time,
-				restore.link());
+		return Message.of("recovery.restore", Durations.calculated(restore.minutes()), restore.link());
 	}
 
 	private Optional<Recovery.Manual> lostSite() {

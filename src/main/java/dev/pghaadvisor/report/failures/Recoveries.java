@@ -2,6 +2,8 @@ package dev.pghaadvisor.report.failures;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.DesignForecast;
@@ -35,8 +37,7 @@ public final class Recoveries {
 
 	private static List<Message> notes(Assessment cluster) {
 		List<Message> notes = new ArrayList<>();
-		betweenSites(cluster).forEach((key) -> notes.add(Message.of("limit." + key)));
-		notes.add(Message.of(cluster.plan().synchronous().on() ? "recovery.link-or-connections" : "limit.connections"));
+		betweenSites(cluster).stream().limit(1).forEach((key) -> notes.add(Message.of("limit." + key)));
 
 		if (OtherSite.of(cluster.plan()).isPresent()) {
 			notes.add(Message.of("recovery.switch-off-first"));
@@ -60,7 +61,9 @@ public final class Recoveries {
 		keys.add("connections");
 		keys.add("mistake");
 		return Stream
-			.concat(timersAndMode(cluster.plan()).stream(), keys.stream().map((key) -> Message.of("limit." + key)))
+			.of(timersAndMode(cluster.plan()).stream(), rareLoss(cluster).stream(),
+					keys.stream().map((key) -> Message.of("limit." + key)))
+			.flatMap(Function.identity())
 			.toList();
 	}
 
@@ -76,6 +79,13 @@ public final class Recoveries {
 		Message lock = Message.of("row.timers.lock", plan.patroni().ttl() - plan.patroni().loopWait(),
 				plan.patroni().ttl());
 		return plan.synchronous().strict() ? List.of(lock, strict) : List.of(lock);
+	}
+
+	private static Optional<Message> rareLoss(Assessment cluster) {
+		if (cluster.shape().single() || !cluster.loss().possible() || !cluster.loss().rare()) {
+			return Optional.empty();
+		}
+		return Optional.of(Message.of("limit.rare-loss", cluster.loss().wholeSeconds(), cluster.loss().megabytes()));
 	}
 
 	private static List<String> betweenSites(Assessment cluster) {

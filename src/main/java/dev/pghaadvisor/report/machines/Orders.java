@@ -1,9 +1,12 @@
 package dev.pghaadvisor.report.machines;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -19,6 +22,7 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.report.view.Order;
+import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.text.Message;
 
 /** Words what to order. The sizes are estimates, which docs/forecast.md explains. */
@@ -49,14 +53,28 @@ public final class Orders {
 		boolean stated = plan.inventory().find(InventoryFields.DATABASE_SIZE_GB).isPresent();
 		Message basis = Message.of(stated ? "order.for-your-size" : "order.for-our-size", plan.databaseGb(),
 				plan.advice().answers().get(WriteLoad.CHOICE).peak());
-		return Stream.of(existingServer(plan), basis).filter((one) -> !one.equals(Message.NONE)).toList();
+		return Stream.of(Message.of("order.kept").when(KeptServer.of(plan).isPresent()), sites(plan), basis)
+			.filter((one) -> !one.equals(Message.NONE))
+			.toList();
 	}
 
-	private static Message existingServer(ClusterPlan plan) {
-		if (KeptServer.obstacle(plan).isPresent()) {
+	/** Names each site's machines. */
+	private static Message sites(ClusterPlan plan) {
+		Map<String, String> names = Machines.of(plan)
+			.stream()
+			.collect(Collectors.groupingBy(ReportView.Machine::site, LinkedHashMap::new,
+					Collectors.mapping(ReportView.Machine::name, Collectors.joining(", "))));
+		if (names.size() == 1 || plan.advice().answers().is("sites", "one")) {
 			return Message.NONE;
 		}
-		return Message.of(KeptServer.of(plan).isPresent() ? "order.kept" : "order.can-keep");
+		if (OtherSite.of(plan).isPresent()) {
+			return Message.of("order.second-site", names.getOrDefault(ReportView.Machine.STANDBY, ""));
+		}
+		return names.entrySet()
+			.stream()
+			.filter((site) -> !site.getKey().isEmpty())
+			.map((site) -> Message.of("order.site", site.getKey(), site.getValue()))
+			.reduce(Message.NONE, Message::then);
 	}
 
 	/** A kept server runs PostgreSQL and etcd, so it is one of the first kind. */
@@ -125,13 +143,15 @@ public final class Orders {
 	/** Explains the size of one of the repositories. */
 	private static Message backups(ClusterPlan plan, int repositories) {
 		StoredBackups stored = StoredBackups.of(plan);
+		double wal = StoredBackups.averageWal(plan);
 		Message parts = Message.of("order.backup-parts", plan.inventory().get(InventoryFields.BACKUP_RETENTION_DAYS),
 				stored.full(), whole(stored.fullGb()), stored.daily(), whole(stored.dailyGb()), stored.days(),
 				whole(stored.walGb()));
 		return Message.sentences(parts, Message.of(plan.shape().addOns().s3() ? "order.rounded-up" : "order.rest-free"),
 				Message.of("order.both-sites").when(OtherSite.of(plan).isPresent() && repositories == 1),
-				plan.shape().platform().hasBlockBackups() ? Message.of("order.scattered", StoredBackups.CHANGED_PERCENT)
-						: Message.of("order.whole-files"));
+				plan.shape().platform().hasBlockBackups()
+						? Message.of("order.scattered", StoredBackups.CHANGED_PERCENT, wal)
+						: Message.of("order.whole-files", wal));
 	}
 
 	private static long whole(double gigabytes) {

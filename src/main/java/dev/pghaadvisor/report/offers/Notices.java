@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Remedy;
-import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /** Words warnings and blockers, with the answers that remove them. */
@@ -28,21 +28,17 @@ public final class Notices {
 			.toList();
 	}
 
-	/** Only offers a fix that works, and says what it gives up. */
+	/** Only offers a fix that works. */
 	private static ReportView.Notice weighed(Finding warning, Recommendation recommendation) {
-		Map<String, String> change = warning.effect().fix();
-		Advice advice = recommendation.advice();
 		Remedy shared = recommendation.explanation().remedy(warning).orElse(null);
 		boolean repeats = recommendation.explanation().repeatsAVerdict(warning);
 		if (shared != null) {
-			return notice(warning, repeats, shared, fix(shared.answers(), advice, shared.givesUp()));
+			return notice(warning, repeats, shared, fix(shared.answers(), recommendation));
 		}
-		return notice(warning, repeats, null,
-				!isOffered(change, advice) ? null
-						: recommendation.explanation()
-							.tradeOff(warning)
-							.map((costs) -> fix(change, advice, costs))
-							.orElse(null));
+		Map<String, String> change = warning.effect().fix();
+		boolean works = isOffered(change, recommendation.advice())
+				&& (!recommendation.hasBundle() || recommendation.explanation().helps(warning));
+		return notice(warning, repeats, null, works ? fix(change, recommendation) : null);
 	}
 
 	/** Missed targets come first, then the other warnings by harm. */
@@ -50,8 +46,8 @@ public final class Notices {
 		return (finding.effect() instanceof Effect.Miss) ? -1 : finding.effect().harm().ordinal();
 	}
 
-	public static ReportView.Notice notice(Finding finding, Advice advice) {
-		return notice(finding, false, null, fix(finding.effect().fix(), advice, List.of()));
+	public static ReportView.Notice notice(Finding finding, Recommendation recommendation) {
+		return notice(finding, false, null, fix(finding.effect().fix(), recommendation));
 	}
 
 	private static ReportView.Notice notice(Finding finding, boolean repeats, @Nullable Remedy shared,
@@ -62,9 +58,20 @@ public final class Notices {
 				finding.words(), shared, repeats);
 	}
 
-	public static ReportView.@Nullable Fix fix(Map<String, String> change, Advice advice, List<Message> givesUp) {
-		return !isOffered(change, advice) ? null : new ReportView.Fix(AnswerWords.action(change, advice.answers()),
-				ReportView.query(advice.answers().with(change).given()), givesUp);
+	/**
+	 * Takes a button's label and price from the cluster that it opens. Returns null if
+	 * the change gives no cluster, or changes nothing.
+	 */
+	public static ReportView.@Nullable Fix fix(Map<String, String> change, Recommendation recommendation) {
+		Answers answers = recommendation.advice().answers();
+		if (!isOffered(change, recommendation.advice()) || answers.given().entrySet().containsAll(change.entrySet())) {
+			return null;
+		}
+		return recommendation.explanation()
+			.resultOf(change)
+			.map((result) -> new ReportView.Fix(new Label(recommendation, result).of(change),
+					ReportView.query(answers.with(change).given()), result.costs()))
+			.orElse(null);
 	}
 
 	/** A custom rules folder can lack a question that a forecast names. */

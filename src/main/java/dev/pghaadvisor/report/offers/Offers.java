@@ -12,7 +12,6 @@ import java.util.Optional;
 import dev.pghaadvisor.report.view.Decision;
 import dev.pghaadvisor.report.view.Decision.Verdict;
 import dev.pghaadvisor.report.view.DesignReasons;
-import dev.pghaadvisor.report.view.HaproxyAnswer;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.report.view.ReportView.Notice;
 import dev.pghaadvisor.rules.Remedy;
@@ -24,9 +23,6 @@ import org.jspecify.annotations.Nullable;
  * added first gets the offer.
  */
 public final class Offers {
-
-	/** With this many unmet requirements, the design is the smaller question. */
-	private static final int MANY_UNMET = 3;
 
 	private final ReportView view;
 
@@ -107,46 +103,17 @@ public final class Offers {
 	public Offers withLayers() {
 		Decision.Layers layers = this.view.decision().layers();
 		if (layers != null) {
-			Optional.ofNullable(layers.fix()).ifPresent((fix) -> add(layers, Offer.of(layers.remedy().words(), fix)));
+			add(layers, Offer.of(layers.remedy().words(), layers.fix()));
 		}
 		return this;
 	}
 
-	/**
-	 * The other design as such, and the likeliest answer that would lead to it, which
-	 * goes to its topic.
-	 */
 	public Offers withOtherDesign() {
 		Decision.OtherDesign other = this.view.decision().other();
 		if (other != null) {
 			add(other, toTake(other));
 		}
-		HaproxyAnswer haproxy = this.view.decision().haproxy();
-		if (haproxy != null && namesAFlip(this.view)) {
-			HaproxyAnswer.Flip flip = haproxy.flips().get(0);
-			if (haproxy.needed() && losesARequirement(flip)) {
-				return this;
-			}
-			Message words = Message.of("offer.flip", haproxy.unless(), flip.condition());
-			// A fact about the user isn't a choice, so it has no button and no price.
-			Offer offer = new Offer(words, List.of(), "", "", Offer.Kind.DESIGN);
-			this.topics.stream()
-				.filter((topic) -> topic.questions().contains(flip.question()))
-				.forEach((topic) -> add(topic, offer));
-		}
 		return this;
-	}
-
-	private static boolean namesAFlip(ReportView view) {
-		HaproxyAnswer haproxy = view.decision().haproxy();
-		return haproxy != null && !view.single() && !haproxy.flips().isEmpty()
-				&& view.decision().unmet().size() < MANY_UNMET;
-	}
-
-	/** "You could do without HAProxy" would then be false. */
-	private static boolean losesARequirement(HaproxyAnswer.Flip flip) {
-		ReportView.Fix fix = flip.fix();
-		return fix != null && fix.givesUp().stream().anyMatch((cost) -> cost.key().startsWith("trade.requirement"));
 	}
 
 	private Offer toTake(Decision.OtherDesign other) {

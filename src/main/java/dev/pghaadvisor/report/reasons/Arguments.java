@@ -65,13 +65,6 @@ public record Arguments(Advice advice) {
 			.filter((one) -> !isWeight(one) || lean(all()) != 0);
 	}
 
-	/** Weights only outweigh each other. Anything stronger overrules the other side. */
-	boolean isOverruled(Finding finding) {
-		Design winner = this.advice.ruled();
-		return finding.effect().side().equals(Optional.of(winner.other()))
-				&& strongest(winner).filter((one) -> !isWeight(one)).isPresent();
-	}
-
 	/** A finding's reason, with its key. */
 	public static Message because(Finding finding) {
 		Words words = finding.words();

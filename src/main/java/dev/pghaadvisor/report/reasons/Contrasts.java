@@ -40,14 +40,19 @@ public final class Contrasts {
 		String outage = Messages.text("tile.outage");
 		rows.put(outage, (one) -> one.outage().words());
 		rows.put(text("waiting"), Contrasts::waiting);
-		rows.put(text("reads"), (one) -> text("reads." + one.reads().id()));
+		if (!cluster.plan().advice().answers().is("read-scaling", "none")) {
+			rows.put(text("reads"), (one) -> text("reads." + one.reads().id()));
+		}
 		rows.put(text("other-host"), (one) -> text("other-host."
 				+ ((one.shape().nodes().dedicated(Role.HAPROXY) > 0) ? "own-hosts" : one.shape().design().id())));
-		if (designs.stream().allMatch((one) -> one.shape().entry() == ClientAccess.KEEPALIVED)) {
+		if (cluster.survival().spansSites()
+				&& designs.stream().allMatch((one) -> one.shape().entry() == ClientAccess.KEEPALIVED)) {
 			rows.put(text("link"), (one) -> text("link." + one.shape().design().id()));
 		}
-		rows.put(Messages.text("contrast.switchover"), (one) -> text(one.shape().holdsClients() ? "held" : "dropped"));
-		rows.put(text("path"), (one) -> text("path." + path(one.shape())));
+		if (cluster.shape().addOns().pooled()) {
+			rows.put(Messages.text("contrast.switchover"),
+					(one) -> text(one.shape().holdsClients() ? "held" : "dropped"));
+		}
 		rows.put(text("address"), (one) -> address(one.shape()));
 		rows.put(text("operate"), (one) -> operate(one.shape(), other));
 		return rows.entrySet()

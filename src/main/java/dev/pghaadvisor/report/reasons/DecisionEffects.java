@@ -3,7 +3,6 @@ package dev.pghaadvisor.report.reasons;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Evaluation;
 import dev.pghaadvisor.advice.Explanation;
@@ -14,6 +13,7 @@ import dev.pghaadvisor.advice.layout.Subject;
 import dev.pghaadvisor.forecast.requirement.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.ClientAccess;
@@ -58,16 +58,12 @@ final class DecisionEffects {
 		this.answers = plan.advice().answers();
 		Evaluation evaluation = recommendation.evaluation();
 
-		if (this.answers.is("criticality", "lab") && Stream.of("availability", "rto", "rpo", "host-failures")
-			.anyMatch((question) -> !this.answers.isAsked(question) && verdict(question).isEmpty())) {
-			say("availability", "lab-has-no-targets");
-		}
 		timers(evaluation.decision(Subject.TIMERS));
 		replication(evaluation.decision(Subject.REPLICATION));
 		reads();
 		machines(evaluation.decision(Subject.MACHINES));
 		secondSite(evaluation.decision(Subject.SECOND_SITE));
-		say("network", "entry." + entryPoint());
+		new Connecting(plan).sentences().forEach((sentence) -> this.lines.add(new Line("network", sentence)));
 		backups(evaluation.decision(Subject.BACKUPS));
 
 		if (evaluation.decision(Subject.DESIGN).cause() instanceof Cause.ByRequest) {
@@ -99,8 +95,8 @@ final class DecisionEffects {
 		}
 		// The risks say what each mode can lose, and that strict mode stops writes.
 		String key = switch (decision.choice()) {
-			case "strict" -> "always";
-			case "strict-sync" -> "always-picked";
+			case "strict", "strict-sync" -> "always";
+			case "quorum", "sync" -> "while-possible";
 			case "async" -> "never";
 			case "none" -> "local";
 			default -> decision.choice();
@@ -117,10 +113,7 @@ final class DecisionEffects {
 	}
 
 	private void whyThisMode(Cause cause, Synchronous mode) {
-		if (cause instanceof Cause.ByRequest) {
-			say("replication", "replication.chosen");
-		}
-		else if (mode.on()) {
+		if (mode.on() && !(cause instanceof Cause.ByRequest)) {
 			whyCommitsWait(cause);
 		}
 		if (cause instanceof Cause.ByNeed need && need.loser().sketch().synchronous().strict()
@@ -143,31 +136,10 @@ final class DecisionEffects {
 
 	private void ourDefaultMode() {
 		Explanation others = this.recommendation.explanation();
-		Optional<Remedy> asynchronous = others.otherMode("by-need");
-		say("rpo", (asynchronous.isPresent() && this.answers.isAsked("rpo")) ? "replication.beyond-need"
-				: "replication.our-default");
+		say("rpo", "replication.our-default");
 		Optional<Remedy> smaller = (this.nodes.hosts() <= USUAL_HOSTS) ? Optional.empty()
 				: others.smallerWith("replication", "sync").or(() -> others.smallerWith("replication", "by-need"));
-		offer("rpo", smaller.or(() -> asynchronous));
-	}
-
-	/** Says why there is no virtual IP, unless there is one. */
-	private String entryPoint() {
-		return switch (this.plan.shape().entry()) {
-			case KEEPALIVED -> OtherSite.of(this.plan).filter((other) -> !other.shape().single()).isPresent()
-					? "vip-in-each-site" : "keepalived";
-			case CLOUD_LB -> "cloud";
-			case EXTERNAL_LB -> "own-balancer";
-			case DIRECT -> "server";
-			case MULTI_HOST -> hostList();
-		};
-	}
-
-	private String hostList() {
-		if (this.answers.is("drivers", "multi-host")) {
-			return "multi-host";
-		}
-		return this.answers.is("network", "routed") ? "no-subnet" : "no-vip";
+		offer("rpo", smaller.or(() -> others.otherMode("by-need")));
 	}
 
 	private String readPath() {
@@ -183,10 +155,21 @@ final class DecisionEffects {
 	private void reads() {
 		if (verdict("read-scaling").isPresent()) {
 			say("read-scaling", "reads." + readPath());
+			readAge();
 		}
 
 		if (this.plan.shape().hasReportingReplica()) {
 			say("reporting", "reports-apart");
+		}
+	}
+
+	/** Only HAProxy and a load balancer ask how far a replica lags. */
+	private void readAge() {
+		if (readPath().equals("own-string")) {
+			say("read-scaling", "reads.age", Reads.of(this.plan).oldest());
+		}
+		else if (!readPath().equals("leader")) {
+			say("read-scaling", "reads.any-age");
 		}
 	}
 
@@ -196,7 +179,7 @@ final class DecisionEffects {
 			say("host-failures", "machines." + databaseHosts(), this.nodes.databases());
 		}
 		if (this.nodes.etcdMembers() > USUAL_HOSTS) {
-			say("host-failures", "machines.voters", this.nodes.etcdMembers(), this.nodes.dedicated(Role.ETCD));
+			say("host-failures", "machines.voters", this.nodes.etcdMembers());
 		}
 		String question = questionBehind(cause);
 		boolean separated = false;
@@ -209,10 +192,7 @@ final class DecisionEffects {
 				separated = true;
 			}
 		}
-		if (cause instanceof Cause.ByRequest) {
-			say(question, "machines.given");
-		}
-		else if (separated) {
+		if (separated && !(cause instanceof Cause.ByRequest)) {
 			whySeparate(question, cause);
 		}
 	}
@@ -227,14 +207,15 @@ final class DecisionEffects {
 		if (this.nodes.databases() > USUAL_HOSTS) {
 			return spareHosts();
 		}
-		return (this.nodes.dedicated(Role.ETCD) == 0) ? "three" : "three-databases";
+		return "three";
 	}
 
 	private String spareHosts() {
-		if (this.answers.is("sites", "two-and-witness") && this.nodes.databases() == USUAL_HOSTS + 1) {
-			return "site-pairs";
+		if (this.plan.shape().hasReportingReplica()) {
+			return "reports";
 		}
-		return this.plan.shape().hasReportingReplica() ? "reports" : "spare";
+		return (this.answers.is("sites", "two-and-witness") && this.nodes.databases() == USUAL_HOSTS + 1) ? "site-pairs"
+				: "spare";
 	}
 
 	/**
@@ -242,7 +223,6 @@ final class DecisionEffects {
 	 */
 	private void whySeparate(String question, Cause cause) {
 		if (this.answers.is("layers", "separate")) {
-			say("layers", "machines.asked-apart");
 			return;
 		}
 		Optional<Remedy> fewer = this.recommendation.explanation().fewerMachines();
@@ -290,8 +270,8 @@ final class DecisionEffects {
 			say("backups", "backups." + decision.choice());
 			say("backups", "backups.for-requirement", Message.of("requirement." + need.question()));
 		}
-		// The order explains a backup host and a bucket.
-		else if (!List.of("host", "s3").contains(decision.choice())) {
+		// The order lists a backup host, a witness with backups and a bucket.
+		else if (!List.of("host", "witness", "s3").contains(decision.choice())) {
 			say("backups", "backups." + decision.choice());
 		}
 	}

@@ -18,7 +18,8 @@ final class ExistingServer {
 			return null;
 		}
 		return KeptServer.obstacle(plan)
-			.map((reason) -> Message.of("existing.all-new", reason))
+			.map((reason) -> reason.key().equals("existing.because.sites") ? Message.of("existing.add-site-later")
+					: Message.of("existing.all-new", reason))
 			.orElseGet(() -> conditions(plan));
 	}
 

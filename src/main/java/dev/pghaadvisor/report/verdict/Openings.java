@@ -8,11 +8,9 @@ import java.util.OptionalLong;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.evidence.QueryWait;
-import dev.pghaadvisor.forecast.survival.ServerLoss;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Distribution;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
@@ -50,7 +48,7 @@ public final class Openings {
 		OptionalLong saved = saved(cluster, recommendation.explanation().otherDesign());
 		return (plan.shape().design() == Design.FULL)
 				? new Opening(title, setup(plan), reason, fullGain(plan, deciding, saved),
-						fullPrice(plan, saved, Contrasts.machines(recommendation)), ExistingServer.of(plan))
+						fullPrice(plan, Contrasts.machines(recommendation)), ExistingServer.of(plan))
 				: new Opening(title, setup(plan), reason, simpleGain(plan.shape()), simplePrice(plan.shape(), saved),
 						ExistingServer.of(plan));
 	}
@@ -59,8 +57,7 @@ public final class Openings {
 		if (OtherSite.of(server.plan()).isPresent()) {
 			return Message.of("price.promotion");
 		}
-		return (server.serverLoss() == ServerLoss.EVERYTHING) ? Message.of("price.only-copy")
-				: Message.of("price.one-server", server.repairHours());
+		return Message.of("price.one-server");
 	}
 
 	private static String urging(Recommendation recommendation) {
@@ -121,9 +118,7 @@ public final class Openings {
 	private static Message fullGain(ClusterPlan plan, Optional<Finding> deciding, OptionalLong saved) {
 		Shape shape = plan.shape();
 		if (shape.entry() == ClientAccess.MULTI_HOST && plan.advice().answers().is("drivers", "multi-host")) {
-			String key = plan.advice().answers().is("read-scaling", "none") ? "gain.drivers-wait"
-					: "gain.beyond-drivers";
-			return Message.of(shape.entryOnDatabaseHosts() ? key + ".shared" : key);
+			return Message.of(plan.advice().answers().is("read-scaling", "none") ? ends(shape) : "gain.beyond-drivers");
 		}
 		if (decidedForFull(deciding, "read-scaling")) {
 			return Message.of("gain.read-port");
@@ -135,7 +130,11 @@ public final class Openings {
 			return Message.of("gain.faster", saved.getAsLong());
 		}
 		return (shape.entry() == ClientAccess.KEEPALIVED) ? measuredWaits("gain.power-loss", shape)
-				: Message.of(shape.entryOnDatabaseHosts() ? "gain.ends.shared" : "gain.ends");
+				: Message.of(ends(shape));
+	}
+
+	private static String ends(Shape shape) {
+		return shape.entryOnDatabaseHosts() ? "gain.ends.shared" : "gain.ends";
 	}
 
 	private static boolean decidedForFull(Optional<Finding> deciding, String question) {
@@ -147,20 +146,14 @@ public final class Openings {
 	/**
 	 * @param totals this cluster's machines, and the simple design's if that can work
 	 */
-	private static Message fullPrice(ClusterPlan plan, OptionalLong saved, List<Integer> totals) {
-		// Where the outage limit decided, even a few seconds matter.
-		boolean wonOnOutage = plan.advice()
-			.findings()
-			.stream()
-			.anyMatch((one) -> one.effect() instanceof Effect.Prevail && one.answers().containsKey("rto"));
-		String speed = (saved.orElse(1) == 0 && !wonOnOutage) ? ".as-long" : "";
+	private static Message fullPrice(ClusterPlan plan, List<Integer> totals) {
 		if (totals.size() > 1) {
-			return (totals.get(0) > totals.get(1)) ? Message.of("price.totals" + speed, totals.get(0), totals.get(1))
-					: Message.of("price.shared" + speed);
+			return (totals.get(0) > totals.get(1)) ? Message.of("price.totals", totals.get(0), totals.get(1))
+					: Message.of("price.shared");
 		}
 		int machines = plan.shape().nodes().dedicated(Role.HAPROXY)
 				+ OtherSite.of(plan).map((other) -> other.shape().nodes().dedicated(Role.HAPROXY)).orElse(0);
-		return (machines == 0) ? Message.of("price.shared" + speed) : Message.of("price.own-hosts" + speed, machines);
+		return (machines == 0) ? Message.of("price.shared") : Message.of("price.own-hosts", machines);
 	}
 
 	private static Message simpleGain(Shape shape) {
@@ -177,13 +170,9 @@ public final class Openings {
 		return Message.of(shape.entry().balanced() ? "price.balancer" : "price.drivers");
 	}
 
-	/** Names the system of the measurement, unless it is the user's. */
 	private static Message measuredWaits(String key, Shape shape) {
-		Message own = QueryWait.in(shape.design()).words();
-		Message other = QueryWait.in(shape.design().other()).words();
-		Distribution measured = Platform.DEBIAN_13.distribution();
-		return shape.platform().distribution().equals(measured) ? Message.of(key, own, other)
-				: Message.of(key + ".elsewhere", own, other, measured.title());
+		return Message.of(key, QueryWait.in(shape.design()).words(), QueryWait.in(shape.design().other()).words(),
+				Platform.DEBIAN_13.distribution().title());
 	}
 
 	private static List<Message> setup(ClusterPlan plan) {

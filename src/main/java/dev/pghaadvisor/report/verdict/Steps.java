@@ -2,17 +2,16 @@ package dev.pghaadvisor.report.verdict;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.bundle.view.EntryPoint;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.plan.inventory.Hardware;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.settings.ImportMethod;
 import dev.pghaadvisor.report.failures.Durations;
 import dev.pghaadvisor.report.view.ClusterChange;
@@ -67,12 +66,7 @@ public final class Steps {
 			steps.addAll(tests);
 		}
 		steps.addAll(migration(plan));
-		OtherSite.of(plan)
-			.map((other) -> new EntryPoint(other.plan()))
-			.ifPresent((entry) -> steps.add(Message
-				.of("step.standby",
-						entry.unnamed() ? Message.of("step.second-balancer") : Message.plain(entry.address()))
-				.then(WITH_ANSIBLE)));
+		OtherSite.of(plan).ifPresent((other) -> steps.add(Message.of("step.standby").then(WITH_ANSIBLE)));
 		if (!testsFirst) {
 			steps.addAll(tests);
 		}
@@ -130,7 +124,8 @@ public final class Steps {
 	 */
 	public static Message hardware(ClusterPlan plan) {
 		Hardware tuned = Hardware.of(plan.inventory());
-		Hardware suggested = Components.hardware(plan.advice(), Optional.of(plan.databaseGb()));
+		Hardware suggested = Components.hardware(plan.advice(),
+				plan.inventory().find(InventoryFields.DATABASE_SIZE_GB));
 		return tuned.covers(suggested) ? Message.of("hardware.needed", size(tuned))
 				: Message.of("hardware.suggested", size(tuned), size(suggested));
 	}

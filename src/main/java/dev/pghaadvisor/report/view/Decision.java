@@ -11,56 +11,51 @@ import org.jspecify.annotations.Nullable;
  * What a report opens with: whether the cluster meets each requirement, and what to
  * order.
  *
+ * @param requirements the verdicts on the needs that the user stated
  * @param migration the conditions for moving an existing database in, if there is one
- * @param gains what the cluster buys over one server
  * @param other the other design, or null if the answers or the hosts rule it out
- * @param sizing the order's total and the size that it is for
+ * @param sizing the size that the order is for, and where its machines go
  * @param splitBrain what keeps two hosts from accepting writes
- * @param haproxy whether the cluster needs HAProxy
  * @param layers the offer of own hosts for etcd and HAProxy
  * @param limits what the details add to {@link Recovery}
  */
-public record Decision(List<Verdict> requirements, List<Order> order, List<Message> migration, List<Message> gains,
-		@Nullable OtherDesign other, List<Message> sizing, List<Message> splitBrain, @Nullable HaproxyAnswer haproxy,
-		@Nullable Layers layers, List<Message> limits) {
+public record Decision(List<Verdict> requirements, List<Order> order, List<Message> migration,
+		@Nullable OtherDesign other, List<Message> sizing, List<Message> splitBrain, @Nullable Layers layers,
+		List<Message> limits) {
 
 	/** Blocked advice has no verdicts. */
-	public static final Decision NONE = new Decision(List.of(), List.of(), List.of(), List.of(), null, List.of(),
-			List.of(), null, null, List.of());
+	public static final Decision NONE = new Decision(List.of(), List.of(), List.of(), null, List.of(), List.of(), null,
+			List.of());
 
 	public Decision {
 		requirements = List.copyOf(requirements);
 		order = List.copyOf(order);
 		migration = List.copyOf(migration);
-		gains = List.copyOf(gains);
 		sizing = List.copyOf(sizing);
 		splitBrain = List.copyOf(splitBrain);
 		limits = List.copyOf(limits);
 	}
 
-	/** What separate layers gain and cost, and the answers that lead to them. */
-	public record Layers(Remedy remedy, ReportView.@Nullable Fix fix) {
-
+	/** What separate layers gain, and the answers that lead to them. */
+	public record Layers(Remedy remedy, ReportView.Fix fix) {
 	}
 
 	/**
 	 * A requirement's verdict.
 	 *
-	 * @param status met, missed, not-covered or consequence
+	 * @param status met, missed or not-covered
 	 * @param fix the answers that the remedy leads up to
 	 * @param need the answer that asks for it
-	 * @param consequence whether this is a default that the other answers rule out
-	 * @param label the status in words
 	 */
 	public record Verdict(String question, Message title, String status, Message reason, @Nullable Remedy remedy,
-			ReportView.@Nullable Fix fix, @Nullable Said need, boolean consequence, Message label) {
+			ReportView.@Nullable Fix fix, Said need) {
 
 		public boolean met() {
 			return this.status.equals("met");
 		}
 
-		boolean scored() {
-			return !this.consequence;
+		public Message label() {
+			return Message.of("status." + this.status);
 		}
 
 	}
@@ -98,7 +93,7 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	 */
 	public @Nullable Boolean kept(String question) {
 		return this.requirements.stream()
-			.filter((one) -> one.question().equals(question) && one.scored() && !one.status().equals("not-covered"))
+			.filter((one) -> one.question().equals(question) && !one.status().equals("not-covered"))
 			.map(Verdict::met)
 			.findFirst()
 			.orElse(null);

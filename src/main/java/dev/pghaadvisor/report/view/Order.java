@@ -5,14 +5,13 @@ import dev.pghaadvisor.text.Message;
 /**
  * Machines of one kind to order.
  *
- * @param parts what the disk is for, or {@link Message#NONE}
+ * @param parts what the disk is for, which the details show, or {@link Message#NONE}
  */
 public record Order(long count, Message kind, Message size, Message parts) {
 
 	@Override
 	public String toString() {
-		return this.count + " × " + this.kind + ": " + this.size
-				+ (this.parts.equals(Message.NONE) ? "" : ". " + this.parts);
+		return this.count + " × " + this.kind + ": " + this.size;
 	}
 
 }

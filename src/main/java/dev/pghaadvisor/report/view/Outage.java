@@ -3,7 +3,7 @@ package dev.pghaadvisor.report.view;
 import java.util.List;
 
 /**
- * A predicted outage, in seconds. 
+ * A predicted outage, in seconds.
  *
  * @param runs the runs measured with exactly these settings
  * @param lanes expected client timelines

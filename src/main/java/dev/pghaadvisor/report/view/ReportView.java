@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param sheet the cover page
  * @param answers every question with its answer
  * @param reasons the deciding rules, with the answers that triggered them
- * @param changes the smallest changes to answers that alter the recommendation
+ * @param changes the smallest changes that give blocked answers a design
  * @param warnings risks that remain, most serious first
  * @param blockers the reasons that no design is suitable. Empty unless the advice is
  * blocked
@@ -185,7 +185,7 @@ public record ReportView(@Nullable String design, String headline, String summar
 
 		/** The bound and the other small print. */
 		public String note() {
-			return (this.bound != null) ? this.bound + " " + this.wish : this.wish;
+			return (this.bound != null) ? (this.bound + " " + this.wish).strip() : this.wish;
 		}
 
 		public boolean missed() {
@@ -231,17 +231,12 @@ public record ReportView(@Nullable String design, String headline, String summar
 	}
 
 	/**
-	 * A change to the answers and the recommendation that it would lead to.
+	 * A change that gives blocked answers a design.
 	 *
-	 * @param near whether the change affects only one answer and, for ordered options,
-	 * moves it by only one step
-	 * @param brief a short description of a single-answer change that leads to the other
-	 * design
-	 * @param merged the words for this change and those that only differ in one option,
-	 * or empty if another change has them
+	 * @param words each question with its new answer
+	 * @param answers all answers after the change
 	 */
-	public record Change(List<String> words, Map<String, String> answers, String outcome, boolean near, String brief,
-			List<String> merged) {
+	public record Change(List<String> words, Map<String, String> answers, Message outcome) {
 
 		public String query() {
 			return ReportView.query(this.answers);

@@ -30,6 +30,7 @@ public record PlainTable(String title, List<List<String>> rows) {
 			new Source("body.why-there-no", "blockers", "message because change sources.title"),
 			new Source("body.why-there-no", "missing", ""),
 			new Source("alternatives.what-do", "alternatives.notices", "message because change sources.title"),
+			new Source("tabs.other-sizes-fit", "alternatives.setups", "name outage loss"),
 			new Source("body.what-would-change", "changes", "words merged outcome"),
 			new Source("body.next-steps", "steps", ""),
 			new Source("tabs.risks", "warnings", "message because change sources.title"),

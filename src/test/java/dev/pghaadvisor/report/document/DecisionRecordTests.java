@@ -16,12 +16,12 @@ class DecisionRecordTests {
 	private static final ReportWriter WRITER = new ReportWriter(Recommendations.ADVISOR);
 
 	@Test
-	void recordsTheDecisionRejectedOptionsAndWhenToRevisit() {
+	void recordsTheDecisionAndTheRejectedOptions() {
 		String record = record(
 				WRITER.view(Recommendations.ADVISOR.consult(Map.of("criticality", "internal"), Map.of())));
 		assertThat(record).containsSubsequence("# High availability for PostgreSQL\n", "Internal tool", "## Decision",
 				"the simple design, without HAProxy (3 database hosts", "## Consequences", said("tile.outage"),
-				"## Rejected", said("side.title.full-vip"), "## When to reconsider");
+				"## Rejected", said("side.title.full-vip"));
 	}
 
 	@Test

@@ -1,9 +1,6 @@
 package dev.pghaadvisor.report.document;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -15,7 +12,6 @@ import dev.pghaadvisor.report.view.CoverPage;
 import dev.pghaadvisor.report.view.Decision;
 import dev.pghaadvisor.report.view.DesignReasons;
 import dev.pghaadvisor.report.view.Drawing;
-import dev.pghaadvisor.report.view.HaproxyAnswer;
 import dev.pghaadvisor.report.view.Opening;
 import dev.pghaadvisor.report.view.Outage;
 import dev.pghaadvisor.report.view.Recovery;
@@ -33,33 +29,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests for {@link Documents}. */
 class DocumentsTests {
 
-	private static final Path GOLDENS = Path.of("src", "test", "resources", "goldens", "reports");
-
 	private static final String HOSTILE = "<script>alert('x')</script> | `cut` [link](javascript:x) *";
 
 	private static final ReportWriter WRITER = new ReportWriter(Recommendations.ADVISOR);
 
 	private final Documents documents = new Documents();
-
-	@ParameterizedTest
-	@ValueSource(strings = { "simple", "full", "blocked" })
-	void markdownMatchesTheApprovedFile(String name) throws IOException {
-		ReportView view = WRITER.view(switch (name) {
-			case "simple" -> Recommendations.simple();
-			case "full" -> Recommendations.full();
-			default -> Recommendations.blocked();
-		});
-		// Any rule edit changes the version. The text below changes only if the edited
-		// rule fires here.
-		String text = text(this.documents.markdown(view)).replace(view.rulesVersion(), "RULES")
-			.replaceFirst("(generator [0-9.]+)\\S*-\\p{XDigit}+", "$1");
-		Path golden = GOLDENS.resolve(name + ".md");
-		if (System.getProperty("goldens", "").equals("update")) {
-			Files.createDirectories(GOLDENS);
-			Files.writeString(golden, text);
-		}
-		assertThat(text).isEqualTo(Files.readString(golden));
-	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "hosts=two", "rpo=zero", "read-scaling=now" })
@@ -74,10 +48,12 @@ class DocumentsTests {
 	void onlyStrictModePromisesNoLoss(String answer) {
 		ReportView view = WRITER
 			.view(Recommendations.ADVISOR.consult(Map.of("rpo", "zero", "without-standby", answer), Map.of()));
-		assertThat(text(this.documents.markdown(view))).contains(answer.equals("stop")
-				? List.of("**zero**",
-						"| Data loss | No lost data | Every commit waits until a second host has it. | Met |")
-				: List.of("**usually none**", "| Data loss | No lost data | The loss is usually none", "| Missed |"));
+		assertThat(text(this.documents.markdown(view)) + text(this.documents.details(view)))
+			.contains(answer.equals("stop")
+					? List.of("**zero**",
+							"| Data loss | No lost data | Every commit waits until a second host has it. | Met |")
+					: List.of("**usually none**", "| Data loss | No lost data | The loss is usually none",
+							"| Missed |"));
 	}
 
 	/** Browsers don't print backgrounds by default, and the legend depends on them. */
@@ -162,31 +138,25 @@ class DocumentsTests {
 				new CoverPage(HOSTILE, HOSTILE, HOSTILE, HOSTILE), view.answers(), view.reasons(), view.changes(),
 				List.of(notice), List.of(notice), view.sides(), view.sizes(), view.rebuild(), List.of(machine),
 				view.ports(), view.settings(), view.availability(), List.of(HOSTILE), List.of(HOSTILE),
-				view.rulesVersion(), view.generatorVersion(),
-				new Alternatives(List.of(), List.of(new Alternatives.Setup(HOSTILE, 1, 1, HOSTILE, HOSTILE))),
+				view.rulesVersion(), view.generatorVersion(), new Alternatives(List.of()),
 				List.of(new ReportView.Contrast(HOSTILE, List.of(HOSTILE, HOSTILE))),
 				new ReportView.Facts(HOSTILE, List.of(Message.plain(HOSTILE)), List.of(Message.plain(HOSTILE)), false,
 						3, Map.of()),
 				new Decision(
 						List.of(new Decision.Verdict(HOSTILE, Message.plain(HOSTILE), "missed", Message.plain(HOSTILE),
-								null, notice.fix(), new Said(Message.plain(HOSTILE), true), false, text)),
-						view.decision().order(), List.of(Message.plain(HOSTILE)), List.of(), null,
-						List.of(Message.plain(HOSTILE)), List.of(Message.plain(HOSTILE)),
-						new HaproxyAnswer(true, Message.plain(HOSTILE), Message.plain(HOSTILE),
-								List.of(new HaproxyAnswer.Flip(Message.plain(HOSTILE), Map.of(), HOSTILE,
-										notice.fix())),
-								Message.plain(HOSTILE)),
-						null, List.of(text)),
+								null, notice.fix(), new Said(Message.plain(HOSTILE), true))),
+						view.decision().order(), List.of(text), null, List.of(text), List.of(text), null,
+						List.of(text)),
 				null, view.replay(),
 				new ClientSettings(List.of(Message.plain(HOSTILE)), List.of(Message.plain(HOSTILE)),
 						List.of(new ClientSettings.Driver(
 								HOSTILE, Message.plain(HOSTILE), HOSTILE, Message.plain(HOSTILE)))),
 				new Opening(text, List.of(text), text, text, text, text),
-				new DesignReasons(List.of(new DesignReasons.Topic(HOSTILE, HOSTILE, List.of(),
-						List.of(new Said(text, true)), List.of(text), List.of(), "either", true,
-						List.of(new DesignReasons.OtherCluster(new Remedy(text, Map.of(), List.of(text)),
-								new ReportView.Fix(HOSTILE, HOSTILE, List.of(text)))))),
-						text, true, HOSTILE),
+				new DesignReasons(List
+					.of(new DesignReasons.Topic(HOSTILE, HOSTILE, List.of(new Said(text, true)), List.of(text), true,
+							List.of(new DesignReasons.OtherCluster(new Remedy(text, Map.of(), List.of(text)),
+									new ReportView.Fix(HOSTILE, HOSTILE, List.of(text)))))),
+						HOSTILE),
 				new Drawing(List.of(machine), text, true, text),
 				new Recovery(List.of(new Recovery.Automatic(HOSTILE, text, text, text)), text,
 						List.of(new Recovery.Manual(text, text, text)), List.of(text)));

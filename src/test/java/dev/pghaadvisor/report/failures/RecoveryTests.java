@@ -23,32 +23,46 @@ class RecoveryTests {
 	private static final Advisor ADVISOR = new Advisor(RuleBook.bundled(), Measurements.bundled());
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			team=generalist | The disks fill up, or two hosts fail | 16 h | {recovery.help.on-call:1 h}
-			team=none | The disks fill up, or two hosts fail | 73 h | {recovery.help.on-call:1 h}
-			team=dba-on-call | The disks fill up, or two hosts fail | 1 h | {recovery.help.load-alerts}
-			host-failures=two | more than two hosts fail | 16 h | {recovery.help.on-call:1 h}
-			layers=separate | two hosts such as pg1 and pg2 fail | 16 h | {recovery.help.on-call:1 h}
-			failure-domains=shared | two hosts fail | 19 h | {recovery.help.on-call:4 h}
-			hosts=one&workload=small | The server fails for good | 19 h | {recovery.help.on-call:4 h}
-			hosts=one&backups=none | The server fails for good | 168 h | {recovery.help.backups}
-			""")
-	void aRepairHasARowWithItsTimeAndWhatHelps(String answers, String failure, String time, @Worded String help) {
-		ReportView report = report(answers);
-		assertThat(report.recovery().manual()).filteredOn((row) -> row.failure().english().endsWith(failure))
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					team=generalist | A disk fills up | {recovery.until-freed} | {recovery.help.load-alerts}
+					workload=large&team=dba-on-call | Two hosts fail | {recovery.until-rebuilt} | {recovery.help.hardware}
+					host-failures=two | More than two hosts fail | {recovery.until-rebuilt} | {recovery.help.hardware}
+					layers=separate&failure-domains=separate | Two hosts such as pg1 and pg2 fail | {recovery.until-rebuilt} | {recovery.help.replace}
+					hosts=one&workload=small | The server fails for good | {recovery.until-replaced} | {recovery.help.standby}
+					hosts=one&backups=none | The server fails for good | {recovery.recreate} | {recovery.help.backups}
+					""")
+	void aRepairHasARowWithItsEndAndWhatHelps(String answers, String failure, @Worded String end, @Worded String help) {
+		assertThat(report(answers).recovery().manual()).filteredOn((row) -> row.failure().english().equals(failure))
 			.singleElement()
 			.satisfies((row) -> {
-				assertThat(row.takes().english()).startsWith("about " + time + " (assumed)");
+				assertThat(row.takes()).hasToString(end);
 				assertThat(row.helps()).hasToString(help);
 			});
+	}
 
+	@Test
+	void aReplicaWithTheVirtualIpHasTheBoundOfTheDetails() {
+		ReportView report = report("criticality=business");
+		String bound = report.sides()
+			.get(0)
+			.forecasts()
+			.stream()
+			.filter((one) -> one.scenario().equals("lb_poweroff"))
+			.findFirst()
+			.orElseThrow()
+			.figures()
+			.atMost();
+		assertThat(report.recovery().automatic()).filteredOn((row) -> row.id().equals("replica_poweroff"))
+			.singleElement()
+			.satisfies((row) -> assertThat(row.atMost()).hasToString(bound));
 	}
 
 	@Test
 	void aFailureThatStopsWritesIsNeverListedAsRecovered() {
 		Recovery pair = report("rpo=zero&without-standby=stop&hosts=two-and-witness").recovery();
 		assertThat(pair.automatic()).extracting(Recovery.Automatic::id).containsExactly("postgres_crash", "switchover");
-		assertThat(pair.manual().get(0).failure().english()).endsWith("a host such as pg1 fails");
+		assertThat(pair.manual().get(0).failure().english()).endsWith("A host such as pg1 fails");
 	}
 
 	@Test

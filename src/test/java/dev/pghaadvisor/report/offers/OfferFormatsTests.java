@@ -122,7 +122,6 @@ class OfferFormatsTests {
 		decision.unmet().forEach((verdict) -> fixes.add(verdict.fix()));
 		view.warnings().forEach((notice) -> fixes.add(notice.fix()));
 		view.designReasons().topics().forEach((topic) -> topic.offers().forEach((other) -> fixes.add(other.fix())));
-		decision.haproxy().flips().forEach((flip) -> fixes.add(flip.fix()));
 		Optional.ofNullable(decision.layers()).ifPresent((layers) -> fixes.add(layers.fix()));
 		Optional.ofNullable(decision.other())
 			.ifPresent(
@@ -135,14 +134,13 @@ class OfferFormatsTests {
 		for (Decision.Verdict verdict : view.decision().requirements()) {
 			boolean asked = request.containsKey(verdict.question());
 			Said need = AnswerWords.said((asked ? stated : planned).answer(verdict.question()));
-			expect(need.equals(verdict.need()) && need.assumed() != asked, verdict.need() + " wasn't asked for",
-					request.toString());
+			expect(asked && need.equals(verdict.need()), verdict.need() + " wasn't asked for", request.toString());
 		}
-		// A lab isn't held to a default that it misses.
+		// Nobody is held to a default.
 		assertThat(view.decision().requirements()).extracting(Decision.Verdict::question)
 			.as(request.toString())
 			.containsAll(Stream.of("rpo", "rto", "host-failures")
-				.filter((question) -> !planned.is("criticality", "lab") || request.containsKey(question))
+				.filter((question) -> request.containsKey(question))
 				.toList());
 	}
 

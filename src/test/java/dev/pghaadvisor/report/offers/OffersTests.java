@@ -104,7 +104,8 @@ class OffersTests {
 		faults.put("hides a requirement",
 				then.requirements()
 					.stream()
-					.filter((one) -> one.missed() && unmet(now.evaluation()).noneMatch(one.question()::equals))
+					.filter((one) -> one.missed() && now.advice().answers().isAsked(one.question())
+							&& unmet(now.evaluation()).noneMatch(one.question()::equals))
 					.anyMatch((one) -> !costs.contains("“" + Message.of("requirement." + one.question()) + "”")));
 		faults.forEach((fault, found) -> {
 			if (found) {

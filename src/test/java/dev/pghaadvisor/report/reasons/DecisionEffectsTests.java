@@ -20,7 +20,6 @@ import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.view.DesignReasons.Topic;
-import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Sweep;
 import dev.pghaadvisor.support.Worded;
@@ -89,11 +88,8 @@ class DecisionEffectsTests {
 		});
 		if (before.advice().design() != after.advice().design()) {
 			this.seen.add("design");
-			boolean rowCallsForFull = rows(after).stream()
-				.anyMatch((row) -> row.decides() && row.stance().endsWith("full"));
-			assertThat(rowCallsForFull).as(change).isEqualTo(after.advice().design() == Design.FULL);
-			assertThat(rows(after).stream().map(Topic::label).toList()).as(change)
-				.isNotEqualTo(rows(before).stream().map(Topic::label).toList());
+			assertThat(rows(after).stream().filter(Topic::decides).map(Topic::follows).toList()).as(change)
+				.isNotEqualTo(rows(before).stream().filter(Topic::decides).map(Topic::follows).toList());
 		}
 	}
 
@@ -106,23 +102,21 @@ class DecisionEffectsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|',
-			textBlock = """
-					criticality=internal&rpo=zero            | 1 | {row.replication.no-loss-allowed} | Either
-					criticality=business&rpo=seconds         | 1 | {row.replication.beyond-need} | Either
-					criticality=business                     | 1 | {row.replication.our-default} | Either
-					criticality=business                     | 0 | cost more than running a proxy | {stance.decides-full}
-					network=routed                           | 4 | {row.machines.haproxy-subnet} | {stance.decides-full}
-					criticality=business                     | 1 | {row.replication.always}       | Either
-					sites=two                                | 3 | {row.sites.server} | Either
-					criticality=mission-critical&network=aws | 0 | {row.design.overruled.behind-balancer} | {stance.full-overruled}
-					network=aws&rto=45s                      | 1 | without HAProxy                | {stance.decides-full}
-					drivers=multi-host                       | 2 | Multi-host drivers             | {stance.decides-simple}
-					""")
-	void aRowSaysWhatItsAnswersDid(String query, int row, @Worded String effect, @Worded String result) {
+	@CsvSource(delimiter = '|', textBlock = """
+			criticality=internal&rpo=zero            | 1 | {row.replication.no-loss-allowed} | false
+			criticality=business&rpo=seconds         | 1 | {row.replication.our-default} | false
+			criticality=business                     | 1 | {row.replication.our-default} | false
+			criticality=business                     | 0 | cost more than running a proxy | true
+			network=routed                           | 4 | {row.machines.haproxy-subnet} | true
+			criticality=business                     | 1 | {row.replication.always}       | false
+			sites=two                                | 3 | {row.sites.server} | false
+			network=aws&rto=45s                      | 1 | without HAProxy                | true
+			drivers=multi-host                       | 2 | Multi-host drivers             | true
+			""")
+	void aRowSaysWhatItsAnswersDid(String query, int row, @Worded String effect, boolean decides) {
 		Topic topic = rows(consult(query)).get(row);
 		assertThat(topic.consequence()).contains(effect);
-		assertThat(topic.label()).hasToString(result);
+		assertThat(topic.decides()).isEqualTo(decides);
 	}
 
 	@Test

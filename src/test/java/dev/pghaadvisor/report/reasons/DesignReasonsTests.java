@@ -22,6 +22,7 @@ import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.view.Decision;
 import dev.pghaadvisor.report.view.DesignReasons.Topic;
 import dev.pghaadvisor.report.view.ReportView;
+import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleFileException;
 import dev.pghaadvisor.support.Exhaustive;
@@ -55,49 +56,31 @@ class DesignReasonsTests {
 			.filter(Recommendation::hasBundle)
 			.limit(Integer.getInteger("properties.cases", 120))
 			.forEach(this::check);
-		assertThat(this.seen).containsExactly("calls-for-full", "favours-full", "favours-simple", "needs-full",
-				"no-failover", "requires-full", "simple-suffices", "tie");
+		assertThat(this.seen).containsExactly("Favour", "ManualFailover", "Prevail", "RequireFull", "SimpleSuffices",
+				"tie");
 	}
 
 	private void check(Recommendation advice) {
 		ReportView view = WRITER.view(advice);
 		String answers = advice.given().toString();
 		List<Topic> topics = view.designReasons().topics();
-		List<String> stances = topics.stream().map(Topic::stance).toList();
-		boolean full = view.design().equals("full");
+
 		assertThat(topics).as(answers)
 			.hasSize(5)
 			.allMatch((topic) -> !topic.answers().isEmpty() && !topic.follows().isEmpty());
-		assertThat(stances).as(answers)
-			.doesNotContainAnyElementsOf(
-					full ? List.of("simple-suffices", "no-failover") : List.of("requires-full", "calls-for-full"));
-		assertThat(stances.contains("no-failover")).as(answers).isEqualTo(view.single());
 		assertThat(view.opening().title().english().contains("HAProxy")).as(answers).isNotEqualTo(view.single());
 		assertThat(view.opening().toString().split("(?<=[.]) ")).as(answers).hasSize(3);
-		assertThat(view.designReasons().ranking().english().isEmpty()).as(answers)
-			.isNotEqualTo(stances.contains(full ? "favours-simple" : "favours-full"));
-		List<Topic> deciding = topics.stream().filter(Topic::decides).toList();
-		if (view.opening().reason().key().equals("reason.tie")) {
-			this.seen.add("tie");
-			assertThat(deciding).as(answers).isEmpty();
+		Finding deciding = new Arguments(advice.advice()).deciding().orElse(null);
+		assertThat(topics).as(answers).filteredOn(Topic::decides).hasSize((deciding != null) ? 1 : 0);
+		this.seen.add((deciding != null) ? deciding.effect().getClass().getSimpleName() : "tie");
+		if (deciding == null) {
+			assertThat(view.opening().reason().key()).as(answers).isEqualTo("reason.tie");
 		}
 		else {
-			assertThat(deciding).as(answers).singleElement().satisfies((topic) -> {
-				this.seen.add(topic.stance());
-				assertThat(topic.stance().endsWith("full")).isEqualTo(full);
-				assertThat(topic.stance()).isNotEqualTo("either");
-				if (topic.stance().startsWith("needs-")) {
-					assertThat(topic.rules())
-						.anyMatch((rule) -> view.opening().reason().key().equals("reason." + rule));
-					return;
-				}
-				// A platform without files for a standby has a reason of its own.
-				assertThat(view.opening().reason().key()).isIn(
-						Stream
-							.concat(topic.rules().stream().map((rule) -> "rule." + rule + ".lead"),
-									view.single() ? Stream.of("") : Stream.empty())
-							.toList());
-			});
+			assertThat(deciding.effect().side()).as(answers).hasValue(advice.advice().design());
+			// A platform without files for a standby has a reason of its own.
+			assertThat(view.opening().reason().key()).as(answers)
+				.isIn("rule." + deciding.rule() + ".lead", "reason." + deciding.rule(), view.single() ? "" : "none");
 		}
 		checkOffer(advice, view.decision().other());
 	}
@@ -121,8 +104,8 @@ class DesignReasonsTests {
 		ReportView view = view("");
 		assertThat(view.opening().toString())
 			.matches("Your business depends .* after \\d+–\\d+ s with HAProxy, instead of \\d+–\\d+ s .*"
-					+ "no extra machine.*about as long as without it[.]");
-		assertThat(view.decision().other().asGood()).hasToString(said("decision.both-meet"));
+					+ "no extra machine.*");
+		assertThat(view.decision().other().asGood()).hasToString(said("decision.as-good"));
 		assertThat(view("read-scaling=planned").decision().other().asGood()).isNull();
 	}
 
@@ -138,7 +121,6 @@ class DesignReasonsTests {
 		assertThat(chosen.opening().title().english()).startsWith(said("opening.chosen.simple"));
 		assertThat(chosen.designReasons().topics()).noneMatch(Topic::decides);
 		ReportView server = WRITER.view(ADVISOR.consult(Map.of(), Map.of("size", "simple-1")));
-		assertThat(server.designReasons().comparesDesigns()).isFalse();
 		assertThat(server.opening().title() + " " + server.opening()).doesNotContain("HAProxy", said("reason.tie"));
 	}
 
@@ -165,8 +147,8 @@ class DesignReasonsTests {
 		assertThat(environment.said()).contains("What storage do the database hosts have? SAN");
 		assertThat(environment.consequence() + environment.label())
 			.startsWith("Our standard puts HAProxy in front of a SAN.")
-			.endsWith(said("stance.decides-full"));
-		assertThat(environment.stance()).isEqualTo("requires-full");
+			.endsWith(said("stance.decides"));
+		assertThat(environment.decides()).isTrue();
 	}
 
 	private static ReportView view(String query) {

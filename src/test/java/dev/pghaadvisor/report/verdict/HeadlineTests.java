@@ -77,7 +77,7 @@ class HeadlineTests {
 					+ Forecasts.POOL_BACK_OFF + queries - OutageBound.of(one.plan(), one.forecasts()).commitSeconds());
 			int limit = Shortfalls.allowedOutage(one.advice().answers());
 			boolean kept = bound <= limit;
-			boolean scored = kept || one.advice().answers().isAsked("rto");
+			boolean scored = one.advice().answers().isAsked("rto");
 			assertThat(
 					tile.wish()
 						.startsWith((limit > 60) ? said("tile.allowed.minutes", limit / 60)
@@ -190,9 +190,8 @@ class HeadlineTests {
 	void bothDesignsAreComparedOnTheSameRows() {
 		ReportView view = WRITER.view(ADVISOR.consult(Map.of("criticality", "revenue", "hosts", "three"), Map.of()));
 		assertThat(view.comparison()).extracting(ReportView.Contrast::about)
-			.containsExactly(said("tile.outage"), said("contrast.waiting"), said("contrast.reads"),
-					said("contrast.other-host"), said("contrast.link"), said("contrast.path"), said("contrast.address"),
-					said("contrast.operate"));
+			.containsExactly(said("tile.outage"), said("contrast.waiting"), said("contrast.other-host"),
+					said("contrast.address"), said("contrast.operate"));
 		assertThat(view.comparison()).allSatisfy((row) -> assertThat(row.cells()).hasSize(2));
 		assertThat(view.sides()).allSatisfy((side) -> assertThat(side.doesNotSurvive())
 			.anyMatch((failure) -> failure.equals(said("stops.any-two"))));
@@ -213,9 +212,8 @@ class HeadlineTests {
 		ADVISOR.ruleBook().presets().forEach((preset) -> {
 			Map<String, byte[]> documents = WRITER.documents(ADVISOR.consult(preset.answers(), Map.of()));
 			assertThat(new String(documents.get("report.md"), StandardCharsets.UTF_8))
-				.containsSubsequence("# High availability", "HAProxy\n", said("decision.over-a-single-server"),
-						"    Applications", "## What to order", "## Why this design", "| You need | You get |",
-						"## Risks", "## With and without HAProxy", "## Next steps")
+				.containsSubsequence("# High availability", "HAProxy\n", "    Applications", "## What to order",
+						"## Why this design", "## Risks", "## With and without HAProxy", "## Next steps")
 				.doesNotContain("## Settings");
 			assertThat(new String(documents.get("report-details.md"), StandardCharsets.UTF_8))
 				.containsSubsequence("## Machines", "Example address", "## Ports", "## Settings");

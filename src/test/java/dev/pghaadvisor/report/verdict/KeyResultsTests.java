@@ -6,7 +6,6 @@ import java.util.Map;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.document.Brief;
-import dev.pghaadvisor.report.view.Alternatives;
 import dev.pghaadvisor.report.view.ReportView;
 import org.junit.jupiter.api.Test;
 
@@ -69,7 +68,7 @@ class KeyResultsTests {
 		assertThat(view(Map.of("read-scaling", "now", "rto", "60s")).tiles().get(0))
 			.extracting(ReportView.Tile::value, ReportView.Tile::kept)
 			.containsExactly(said("tile.about", 28), false);
-		assertThat(view(Map.of()).tiles().get(0)).extracting(ReportView.Tile::value, ReportView.Tile::kept)
+		assertThat(view(Map.of("rto", "60s")).tiles().get(0)).extracting(ReportView.Tile::value, ReportView.Tile::kept)
 			.containsExactly(said("tile.about", 28), true);
 	}
 
@@ -83,13 +82,10 @@ class KeyResultsTests {
 	}
 
 	@Test
-	void smallerSetupsAreComparedWithTheCluster() {
-		assertThat(view(Map.of("criticality", "internal", "team", "none")).alternatives().setups())
-			.extracting(Alternatives.Setup::services)
-			.containsExactly(3, 6, 12);
+	void onlySomeAnswersGetASuggestion() {
+		assertThat(view(Map.of("criticality", "internal", "team", "none")).alternatives().notices()).isNotEmpty();
 		assertThat(view(Map.of("hosts", "two", "network", "aws")).headline()).isEqualTo(said("headline.build-two"));
-		assertThat(view(Map.of("criticality", "revenue")).alternatives())
-			.isEqualTo(new Alternatives(List.of(), List.of()));
+		assertThat(view(Map.of("criticality", "revenue")).alternatives().notices()).isEmpty();
 	}
 
 	@Test

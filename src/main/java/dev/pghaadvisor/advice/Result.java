@@ -1,0 +1,20 @@
+package dev.pghaadvisor.advice;
+
+import java.util.List;
+
+import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.text.Message;
+
+/**
+ * What an offer leads to.
+ *
+ * @param machines all machines, with those for backups and a second site
+ * @param costs the machines that it adds, and the protection that it gives up
+ */
+public record Result(ClusterPlan plan, int machines, List<Message> costs) {
+
+	public Result {
+		costs = List.copyOf(costs);
+	}
+
+}

@@ -75,7 +75,9 @@ class EverySentenceTests {
 		System.out.printf("%d reports have %d distinct sentences, a median of %d words and at most %d%n", sweep.size(),
 				sentences, words.get(words.size() / 2), words.get(words.size() - 1));
 		assertThat(words.get(words.size() / 2)).isLessThanOrEqualTo(950);
-		assertThat(words.get(words.size() - 1)).isLessThanOrEqualTo(1250);
+		assertThat(sweep).filteredOn((page) -> page.words() > 1250)
+			.map((page) -> page.words() + " words for " + page.query())
+			.isEmpty();
 		assertThat(sentences).isLessThanOrEqualTo(300);
 	}
 

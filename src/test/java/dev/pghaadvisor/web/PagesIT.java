@@ -187,7 +187,7 @@ class PagesIT extends BrowserTest {
 		assertThat(page.locator(".main-risks details > p").nth(1).isVisible()).isFalse();
 		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
 		assertThat(page.locator(".main-risks details > p").nth(1).isVisible()).isTrue();
-		for (String unprinted : List.of("header.site", ".again button", ".share", ".delete")) {
+		for (String unprinted : List.of("#shared nav", "#revise", ".share", ".delete")) {
 			assertThat(page.locator(unprinted).first().isVisible()).as(unprinted).isFalse();
 		}
 		assertThat(page.locator(".report .drawing svg").isVisible()).isTrue();

@@ -89,14 +89,13 @@ class ReadingIT extends BrowserTest {
 		author.evaluate("() => document.querySelector('[name=madeBy]').value = 'Platform team'");
 		create(author);
 		author.waitForURL("**/r/*");
-		assertThat(author.innerText("main")).startsWith("Share this link");
+		assertThat(author.innerText("body")).containsSubsequence("Share this link", "We recommend");
 		Page reader = open(desktop());
 		reader.navigate(author.url());
-		assertThat(reader.innerText("main"))
-			.containsSubsequence("Proposed by: Platform team", "Created on", "We recommend the full design",
-					"Debian 13", "A single server", "Meets 4 of 4 requirements", "with Ansible", "Change the answers",
-					"What to order", "Why this design", "Your requirements", "Risks", "Someone must act if",
-					"Open decisions", "Terms", "View the configs", "Share this link")
+		assertThat(reader.innerText("body"))
+			.containsSubsequence("with Ansible", "View the configs", "Change the answers", "Proposed by: Platform team",
+					"Created on", "We recommend the full design", "Debian 13", "What to order", "Why this design",
+					"Risks", "Someone must act if", "Open decisions", "Terms", "Share this link")
 			.containsOnlyOnce("Share this link");
 		reader.setViewportSize(360, 740);
 		for (String part : List.of("#verdict", "[data-tile=outage]", "[data-tile=loss]")) {

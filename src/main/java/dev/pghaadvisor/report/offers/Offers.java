@@ -137,10 +137,9 @@ public final class Offers {
 		}
 	}
 
-	/** A risk needs no offer that answers the same question at much the same price. */
+	/** A risk needs no offer if an earlier one answers the same question. */
 	private boolean isVariant(Offer offer, Offer earlier) {
-		return offer.kind() == Offer.Kind.WITHOUT_RISK && !Collections.disjoint(offer.costs(), earlier.costs())
-				&& change(offer).keySet().equals(change(earlier).keySet());
+		return offer.kind() == Offer.Kind.WITHOUT_RISK && change(offer).keySet().equals(change(earlier).keySet());
 	}
 
 	private boolean overlap(Offer one, Offer other) {

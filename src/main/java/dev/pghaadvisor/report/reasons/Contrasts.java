@@ -53,7 +53,10 @@ public final class Contrasts {
 			rows.put(Messages.text("contrast.switchover"),
 					(one) -> text(one.shape().holdsClients() ? "held" : "dropped"));
 		}
-		rows.put(text("address"), (one) -> address(one.shape()));
+		else {
+			// A pooler hides the clients' addresses in both designs.
+			rows.put(text("address"), (one) -> text("address." + path(one.shape())));
+		}
 		rows.put(text("operate"), (one) -> operate(one.shape(), other));
 		return rows.entrySet()
 			.stream()
@@ -66,10 +69,6 @@ public final class Contrasts {
 		return Stream
 			.concat(Stream.ofNullable(recommendation.assessment()), recommendation.explanation().otherDesign().stream())
 			.toList();
-	}
-
-	private static String address(Shape shape) {
-		return text("address." + path(shape)) + (shape.addOns().pooled() ? " " + text("address.pooled") : "");
 	}
 
 	private static String path(Shape shape) {

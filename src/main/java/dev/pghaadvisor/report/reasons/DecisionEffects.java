@@ -181,6 +181,10 @@ final class DecisionEffects {
 		if (this.nodes.etcdMembers() > USUAL_HOSTS) {
 			say("host-failures", "machines.voters", this.nodes.etcdMembers());
 		}
+		if (this.answers.is("layers", "separate") && this.answers.isAsked("layers")) {
+			// The user knows why, and the order lists the hosts.
+			return;
+		}
 		String question = questionBehind(cause);
 		boolean separated = false;
 		for (Role role : List.of(Role.ETCD, Role.HAPROXY)) {
@@ -219,7 +223,7 @@ final class DecisionEffects {
 	}
 
 	/**
-	 * Separate layers were asked for, shorten a failover, or go beyond the requirements.
+	 * Separate layers shorten a failover, or go beyond the requirements.
 	 */
 	private void whySeparate(String question, Cause cause) {
 		if (this.answers.is("layers", "separate")) {

@@ -1,5 +1,5 @@
 /** Handles headers, rate limits, logging and errors for all requests. */
-@ApplicationModule(allowedDependencies = { "questionnaire", "plan" })
+@ApplicationModule(allowedDependencies = { "text", "questionnaire", "plan", "bundle", "store" })
 @NullMarked
 package dev.pghaadvisor.web.server;
 

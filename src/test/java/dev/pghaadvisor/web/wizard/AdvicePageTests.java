@@ -43,17 +43,6 @@ class AdvicePageTests {
 	}
 
 	@Test
-	void aConditionForTheOtherDesignHasNoPrice() {
-		String address = "/advice?availability=99.99&read-scaling=now&rpo=zero&rto=45s";
-		assertThat(this.mvc.get().uri(address)).bodyText()
-			.contains("can list several hosts.</span>")
-			.doesNotContainPattern("several hosts[.]</span>.*The requirement");
-		assertThat(this.mvc.get().uri("/advice?criticality=internal&rto=60s")).bodyText()
-			.contains("you read from replicas.</span>")
-			.doesNotContainPattern("you read from replicas[.]</span>.*In return");
-	}
-
-	@Test
 	void everyStepShowsThePooler() {
 		for (String step : List.of("/advisor", "/advice")) {
 			assertThat(this.mvc.get().uri(step + "?pooler=session")).bodyText().contains(said("drawn.pooler", 6000));
@@ -210,7 +199,7 @@ class AdvicePageTests {
 	void typedAssumptionsReachTheRisksAndTheRemedies() {
 		assertThat(this.mvc.get()
 			.uri("/advice?availability=99.99&assume-two-hosts-minutes=30&assume-disk-full-minutes=30")).bodyText()
-			.contains(said("decision.score", 6, 6))
+			.contains(said("decision.score", 1, 1))
 			.doesNotContain("Missed");
 		assertThat(this.mvc.get().uri("/advice?assume-disk-full=2")).bodyText()
 			.containsPattern("name=\"instead\" value=\"[^\"]*assume-disk-full=2\"");

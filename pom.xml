@@ -27,6 +27,8 @@
 		<checkstyle.version>12.3.1</checkstyle.version>
 		<commonmark.version>0.33.0</commonmark.version>
 		<commons-compress.version>1.28.0</commons-compress.version>
+		<commons-csv.version>1.14.1</commons-csv.version>
+		<commons-io.version>2.20.0</commons-io.version>
 		<bucket4j.version>8.21.0</bucket4j.version>
 		<error-prone.version>2.54.0</error-prone.version>
 		<!-- H2 2.5.250 and 2.5.252 can lose synced commits in a crash, because the file's header names the previous
@@ -130,6 +132,16 @@
 			<groupId>org.apache.commons</groupId>
 			<artifactId>commons-compress</artifactId>
 			<version>${commons-compress.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>org.apache.commons</groupId>
+			<artifactId>commons-csv</artifactId>
+			<version>${commons-csv.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>commons-io</groupId>
+			<artifactId>commons-io</artifactId>
+			<version>${commons-io.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>io.github.java-diff-utils</groupId>

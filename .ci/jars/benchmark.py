@@ -2,6 +2,8 @@
 
 import argparse
 import contextlib
+import html
+import itertools
 import random
 import re
 import resource
@@ -9,6 +11,7 @@ import statistics
 import subprocess
 import tempfile
 import time
+import urllib.parse
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
@@ -19,16 +22,54 @@ from server import Answers, Request, Server, serving
 ANSWERS_FILE = Path(__file__).parents[2] / "src/test/resources/stored/answers-first-release.yaml"
 MEMORY = ["-XX:MaxRAM=512m"]
 UNMET = {"rto": "30s", "availability": "99.999", "rpo": "zero"}
-KINDS: Mapping[str, Callable[[Answers, Answers], Request]] = {
-    "wizard update": Request.update,
-    "advice page": lambda _, answers: Request.page("/advice", answers),
-    "advice API": lambda _, answers: Request.api("advice", answers),
-    "zip": lambda _, answers: Request.api("bundle.zip", answers),
+# Each kind prepares its request outside the measured time, and gives none if these answers have no such page.
+KINDS: Mapping[str, Callable[[Server, Answers, Answers], Request | None]] = {
+    "wizard update": lambda _, before, answers: Request.update(before, answers),
+    "advice page": lambda _, __, answers: Request.page("/advice", answers),
+    "German advice page": lambda _, __, answers: Request.page("/advice", answers, {"Accept-Language": "de"}),
+    "step three": lambda _, __, answers: Request.page("/advice/hosts", answers),
+    "first preview": lambda server, _, answers: preview(server, answers),
+    "later preview": lambda server, _, answers: later_preview(server, answers),
+    "shared report": lambda server, _, answers: shared_report(server, answers),
+    "review": lambda *_: Request("/review/example"),
+    "advice API": lambda _, __, answers: Request.api("advice", answers),
+    "zip": lambda _, __, answers: Request.api("bundle.zip", answers),
 }
+# The inputs that a browser submits.
+INPUT = re.compile(r'<input type="(?:hidden|text|checkbox(?=[^>]*checked))"[^>]*? name="([^"]+)" value="([^"]*)"')
 # The rows that --publish keeps.
 HEADLINE = re.compile(r"\|( \||---| first page| `bundle` on| peak|.*ordinary, median)")
 # The samples of each row, for each jar.
 Samples = dict[str, dict[Path, list[float]]]
+
+
+def preview(server: Server, answers: Answers) -> Request | None:
+    """The update after the user has typed the first site's addresses, while other fields are still empty."""
+    page = server.send(Request.page("/advice/hosts", answers)).body.decode()
+    if 'id="file-preview"' not in page:
+        return None
+    form = page[page.index('<form class="inventory"') : page.index("</main>")]
+    fields = {name: html.unescape(value) for name, value in INPUT.findall(form) if not name.endswith(".roles")}
+    fields |= answers
+    rows = [name for name in fields if re.fullmatch(r"hosts\[\d+]\.address", name)]
+    fields |= {name: f"10.20.0.{11 + row}" for row, name in enumerate(rows)}
+    roles = [(name, value) for name, value in INPUT.findall(form) if name.endswith(".roles")]
+    body = urllib.parse.urlencode([one for one in [*fields.items(), *roles] if one[0] != "_csrf"])
+    return Request("/hosts/drawing", body, {"Content-Type": "application/x-www-form-urlencoded"})
+
+
+def later_preview(server: Server, answers: Answers) -> Request | None:
+    """Most updates follow another one, with the same answers and a changed field."""
+    first = preview(server, answers)
+    if not first or not first.body:
+        return None
+    server.send(first)
+    return Request(first.path, first.body.replace("10.20.0.11", "10.20.0.10"), first.headers)
+
+
+def shared_report(server: Server, answers: Answers) -> Request:
+    created = server.send(Request.api("reports", answers))
+    return Request("/r/" + created.headers["Location"].rsplit("/", 1)[1])
 
 
 def changes(server: Server, count: int) -> Iterator[tuple[str, Answers, Answers]]:
@@ -66,21 +107,22 @@ def starts(jars: list[Path], rounds: int, port: int, samples: Samples) -> None:
             samples["`bundle` on the command line (s)"][jar].append(time.perf_counter() - began)
 
 
-def requests(jars: list[Path], count: int, warm_up: int, port: int, samples: Samples) -> None:
+def requests(jars: list[Path], kinds: list[str], count: int, warm_up: int, port: int, samples: Samples) -> None:
     with contextlib.ExitStack() as stack:
         servers = [(jar, stack.enter_context(serving(jar, port + at, MEMORY))) for at, jar in enumerate(jars)]
         times: Samples = defaultdict(lambda: defaultdict(list))
         for group, before, after in changes(servers[0][1], warm_up + count):
             if group == "ordinary":
                 servers.reverse()
-            for kind, request in KINDS.items():
-                for jar, server in servers:
+            for kind, (jar, server) in itertools.product(kinds, servers):
+                request = KINDS[kind](server, before, after)
+                if request:
                     began = time.perf_counter()
-                    status = server.send(request(before, after)).status
+                    status = server.send(request).status
                     times[f"{kind}, {group}"][jar].append(1000 * (time.perf_counter() - began))
                     # Answers that no design fits get no zip.
                     if status not in (200, 422):
-                        raise SystemExit(f"{jar}: status {status} for {request(before, after)}")
+                        raise SystemExit(f"{jar}: status {status} for {request}")
         for kind in sorted(times):
             for jar in jars:
                 percentiles = statistics.quantiles(times[kind][jar][warm_up:], n=100, method="inclusive")
@@ -107,13 +149,14 @@ def main() -> None:
     parser.add_argument("--starts", type=int, default=2, help="starts and commands for each jar")
     parser.add_argument("--requests", type=int, default=50, help="ordinary and hard requests of each kind")
     parser.add_argument("--warm-up", type=int, default=20, help="requests of each kind before those")
+    parser.add_argument("--kinds", nargs="+", choices=KINDS, default=list(KINDS), help="the requests to measure")
     parser.add_argument("--port", type=int, default=18098, help="the first of one port for each jar")
     parser.add_argument("--publish", type=Path, help="a Markdown page whose table gets the last jar's results")
     options = parser.parse_args()
     samples: Samples = defaultdict(lambda: defaultdict(list))
     starts(options.jars, options.starts, options.port, samples)
     if options.requests:
-        requests(options.jars, options.requests, options.warm_up, options.port, samples)
+        requests(options.jars, options.kinds, options.requests, options.warm_up, options.port, samples)
     results = "".join(f"{row}\n" for row in table(options.jars, samples))
     print(results, end="")
     if options.publish:

@@ -52,6 +52,7 @@
           show(await write(read(place), button) ? done : failed);
         } catch {
           show(failed);
+          place.dispatchEvent(new Event('uncopied', { bubbles: true }));
         }
       });
       button.addEventListener('blur', () => show(ready));

@@ -80,10 +80,8 @@
   const entry = (id && { id, taken: Number(taken) }) || history.state?.entry || (page && newEntry(page.dataset.fields));
   const current = () => withOffers(read(entry.id) ?? newDraft(page.dataset.fields), entry.taken);
 
-  const isOld = () => {
-    const [newest, shown] = [current().fields, page.dataset.fields].map((fields) => [...new URLSearchParams(fields)].sort());
-    return JSON.stringify(newest) !== JSON.stringify(shown);
-  };
+  const sorted = (fields) => JSON.stringify([...new URLSearchParams(fields)].sort());
+  const isOld = () => sorted(current().fields) !== sorted(page.dataset.fields);
 
   // The viewer's file has a host's name in its path, so the history entry keeps it out of the URL.
   const place = (!way && history.state?.place) || page?.dataset.place;
@@ -114,6 +112,18 @@
       entry.taken = draft.offers.length;
     }
     save(entry.id, { ...draft, fields: page.dataset.fields, taken: entry.taken });
+  };
+
+  // Only an offer's own response has its notice. After later edits, its Undo would discard those too.
+  const keepUndo = () => {
+    const key = `${entry.id}-${entry.taken}-${page.action}-undo`;
+    const shown = `${document.documentElement.lang} ${sorted(page.dataset.fields)}`;
+    const notice = document.querySelector('#taken')?.outerHTML;
+    if (notice || way === 'offer') {
+      write(key, { shown, notice });
+    } else if (read(key)?.shown === shown && (!way || way === 'resume')) {
+      document.querySelector('.main > *').insertAdjacentHTML('afterend', read(key).notice ?? '');
+    }
   };
 
   const keepInput = ({ target }) => {
@@ -173,6 +183,7 @@
   }
   if (page) {
     adoptPage();
+    keepUndo();
     watchPage();
   }
   // The address also turns a posted page into one that reloads without a warning. WebKit

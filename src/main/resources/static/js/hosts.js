@@ -1,8 +1,11 @@
 // This optional script updates the rows and the preview without a page load.
 (() => {
   const ROW = /^(hosts|standby)(\[|Suggested|Later)/;
+  const IN_ROW = /^(hosts|standby)-(\d+)-(.+)/;
   const form = document.querySelector('form.inventory');
-  const data = () => new URLSearchParams(new FormData(form));
+  // An empty field only gets an error after a refusal, and then keeps it until it is filled in.
+  const marked = () => [...form.querySelectorAll('.entries [aria-invalid]')].map(({ id }) => id);
+  const data = (ids = marked()) => new URLSearchParams([...new FormData(form), ['marked', ids.join(' ')]]);
   const post = async (path, body) => {
     const answer = await fetch(path, { method: 'POST', body, headers: { Accept: 'text/html' } });
     if (!answer.ok) {
@@ -24,8 +27,40 @@
   };
   ['input', 'updated', 'pageshow'].forEach((type) => addEventListener(type, offerAddresses));
 
+  const setError = (input, text) => {
+    const field = input.closest('.field');
+    const shown = field.querySelector('.error');
+    // A field that is still empty keeps the question that a paste left open.
+    if (text ? shown && (shown.textContent === text || !(input.value || input.defaultValue)) : !shown) {
+      return;
+    }
+    shown?.remove();
+    input.ariaInvalid = text ? 'true' : null;
+    input.setAttribute('aria-describedby', `${input.id}-${text ? 'error' : 'hint'}`);
+    if (text) {
+      const error = field.appendChild(Object.assign(document.createElement('p'), { className: 'error', id: `${input.id}-error` }));
+      error.append(Object.assign(document.createElement('span'), { textContent: text }));
+    }
+  };
+
+  const showErrors = (page) => {
+    const fresh = page.querySelector('#errors-now').content.querySelector('#summary');
+    const errors = new Map([...fresh?.querySelectorAll('li a') ?? []].map((link) => [link.getAttribute('href').slice(1), link.dataset.error]));
+    form.querySelectorAll('.field > :is([type=text], textarea), .field[id]').forEach((input) => setError(input, errors.get(input.id)));
+    form.querySelector('#general').replaceChildren(...[...fresh?.querySelectorAll('[data-general]') ?? []]
+      .map(({ textContent }) => Object.assign(document.createElement('p'), { className: 'wrong', textContent })));
+    // A summary that appeared while the user types would move the whole form.
+    const summary = document.querySelector('#summary');
+    if (!fresh) {
+      summary?.remove();
+    } else if (summary && summary.textContent !== fresh.textContent) {
+      summary.replaceChildren(...fresh.childNodes);
+    }
+    page.querySelector('#errors-now').remove();
+  };
+
   // Replaces parts of the form, and leaves the reader where they were in the preview.
-  const keepingPlace = (replace) => {
+  const keepingPlace = (replace, twinOf = (id) => document.getElementById(id)) => {
     const [path, scrolled] = [form.querySelector('#file-preview h2').textContent, form.querySelector('#file-text').scrollTop];
     const { checked } = form.elements.reasons;
     const active = document.activeElement;
@@ -37,7 +72,7 @@
       form.querySelector('#file-text').scrollTop = scrolled;
     }
     form.dispatchEvent(new Event('updated', { bubbles: true }));
-    const twin = document.getElementById(id) ?? (wasInPreview && form.querySelector('#file-text'));
+    const twin = twinOf(id) ?? (wasInPreview && form.querySelector('#file-text'));
     const focused = active.isConnected ? active : twin;
     if (focused && focused !== document.activeElement) {
       focused.focus({ preventScroll: true });
@@ -49,11 +84,11 @@
 
   let pause;
   let drawn = 0;
-  const draw = (delay = 400) => {
+  const draw = (delay = 400, refused = false) => {
     const turn = ++drawn;
     clearTimeout(pause);
     pause = setTimeout(async () => {
-      const page = await post('/hosts/drawing', data()).catch(() => null);
+      const page = await post('/hosts/drawing', refused ? data(['all']) : data()).catch(() => null);
       if (turn !== drawn) {
         return;
       }
@@ -64,9 +99,33 @@
       keepingPlace(() => {
         // Copy stays, so that an update neither swallows a click nor hides its result.
         page.querySelector('#copy-file').replaceWith(form.querySelector('#copy-file'));
+        showErrors(page);
         [...page.body.children].forEach((part) => document.getElementById(part.id).replaceWith(part));
       });
+      if (refused) {
+        form.querySelector('#stand-ins')?.focus();
+      }
     }, delay);
+  };
+  form.addEventListener('uncopied', () => (form.elements.hostList.value.trim() ? refresh() : draw(0, true)));
+
+  // Rows move up after a removed one. Returns nothing for the removed row's own fields.
+  const idWithout = (removed, id) => {
+    const [, site, gone] = removed?.match(/^(\w+)\[(\d+)]$/) ?? [];
+    const [, own, row, field] = id.match(IN_ROW) ?? [];
+    if (!site || own !== site || Number(row) < gone) {
+      return id;
+    }
+    return row === gone ? '' : `${site}-${row - 1}-${field}`;
+  };
+
+  // Finds a field again after an update, which can move its machine to another row.
+  const twins = (body) => (id) => {
+    const [, site, row, field] = id.match(IN_ROW) ?? [];
+    const address = body.get(`${site}[${row}].address`);
+    const moved = idWithout(body.get('editHosts'), id);
+    const same = [...form.querySelectorAll('[type=text][name$="].address"]')].filter(({ defaultValue }) => address && defaultValue === address);
+    return document.getElementById(moved && same.length === 1 ? same[0].id.replace(/address$/, field) : moved);
   };
 
   // One update runs at a time, and keeps what the user types meanwhile.
@@ -77,6 +136,8 @@
       const sent = new Map([...form.querySelectorAll(':is(input, select, textarea)[id]')].map((field) => [field, field[state(field)]]));
       const body = data();
       prepare(body);
+      body.set('marked', marked().map((id) => idWithout(body.get('editHosts'), id)).join(' '));
+      const twinOf = twins(body);
       // This brings a newer preview than one that is still on its way.
       drawn++;
       const page = await post('/advice/hosts', body);
@@ -84,15 +145,16 @@
       const open = [...form.querySelectorAll('details[id][open]')];
       keepingPlace(() => {
         form.replaceChildren(...fresh);
-        open.forEach((fold) => document.getElementById(fold.id)?.setAttribute('open', ''));
+        showErrors(form);
+        open.forEach((fold) => twinOf(fold.id)?.setAttribute('open', ''));
         for (const [field, value] of sent) {
-          const twin = document.getElementById(field.id);
+          const twin = twinOf(field.id);
           if (twin && field[state(field)] !== value) {
             twin[state(field)] = field[state(field)];
             draw();
           }
         }
-      });
+      }, twinOf);
     });
     return updates;
   };
@@ -122,10 +184,7 @@
       draw(0);
       return;
     }
-    // A download leaves the page as it is, so the errors of the last attempt would stay.
     if (button?.matches('.take > button')) {
-      document.querySelectorAll('[role=alert], .field .error').forEach((error) => error.remove());
-      form.querySelectorAll('[aria-invalid]').forEach((field) => field.removeAttribute('aria-invalid'));
       const commands = document.getElementById(`install-${button.value}`);
       commands.open = true;
       commands.scrollIntoView({ block: 'nearest' });
@@ -136,8 +195,9 @@
     event.preventDefault();
     // A second click on a button that the first one replaced must not remove another host.
     update((body) => body.set(button.isConnected ? button.name : 'showHosts', button.value)).then(() => {
-      if (button.name === 'editHosts') {
-        const site = button.value.replace(/\[.*/, '');
+      // The user can have moved on to a field meanwhile.
+      if (button.name === 'editHosts' && !document.activeElement.matches('input, textarea, select')) {
+        const site = button.id === 'reassign' ? 'hosts' : button.value.replace(/\[.*/, '');
         const row = [...form.querySelectorAll(`.host:has(.roles) [id^=${site}-][id$=-name]`)].pop();
         (site === button.value ? row : document.getElementById(`add-${site}`))?.focus();
       }

@@ -43,6 +43,9 @@
       range.checked = true;
     }
   });
+  on('afterSettle', () => {
+    document.querySelector('#databaseSizeGb').ariaInvalid = document.querySelector('.exact .wrong') ? 'true' : null;
+  });
   document.addEventListener('change', ({ target }) => {
     if (target.name === 'workload') {
       document.querySelector('#databaseSizeGb').value = '';

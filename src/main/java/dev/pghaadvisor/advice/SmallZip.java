@@ -57,7 +57,7 @@ public record SmallZip(boolean offered, List<Message> gaps, Message refusal) {
 	}
 
 	/** The same hosts and settings, without what only the playbooks provide. */
-	static ClusterPlan plan(ClusterPlan full) {
+	public static ClusterPlan plan(ClusterPlan full) {
 		return Components.plan(full.advice(), full.shape().with(BundleKind.CONFIGS), full.inventory());
 	}
 

@@ -165,9 +165,9 @@ public final class Bundles {
 		return texts;
 	}
 
-	/** Each host's files, including the secrets that prepare.sh creates for it. */
-	public static List<HostFiles> byHost(ClusterPlan plan, List<Component> components) {
-		return Cluster.of(plan, components).hosts();
+	/** A host's files, including the secrets that prepare.sh creates for it. */
+	public static HostFiles filesOf(ClusterPlan plan, Host host, List<Component> components) {
+		return Cluster.files(new HostView(plan, host), components);
 	}
 
 	/** Returns the files to install on one host. */

@@ -112,9 +112,9 @@ public final class Components {
 		return Bundles.hostTexts(plan, ALL);
 	}
 
-	/** Each host's files, including the secrets that prepare.sh creates for it. */
-	public static List<HostFiles> byHost(ClusterPlan plan) {
-		return Bundles.byHost(plan, ALL);
+	/** A host's files, including the secrets that prepare.sh creates for it. */
+	public static HostFiles filesOf(ClusterPlan plan, Host host) {
+		return Bundles.filesOf(plan, host, ALL);
 	}
 
 	/** The files to install on one host. */

@@ -39,6 +39,11 @@ public final class FileText {
 		return text.toString();
 	}
 
+	/** Zips and other archives have zero bytes, which no text has once it is decoded. */
+	public static boolean isText(byte[] bytes) {
+		return decoded(bytes).indexOf('\0') < 0;
+	}
+
 	/** Decodes UTF-8, UTF-16 or Windows-1252, and changes nothing else. */
 	public static String decoded(byte[] bytes) {
 		// YAML starts with an ASCII character, which has one zero byte in UTF-16.

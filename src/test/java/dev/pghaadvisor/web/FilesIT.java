@@ -71,11 +71,12 @@ class FilesIT extends BrowserTest {
 		Page page = laptop("en");
 		typeThreeAddresses(page);
 		show(page, "Keepalived");
-		assertThat(page.locator("#stand-ins")).containsText("Virtual IP 10.20.0.100");
-		assertThat(page.locator("#file-text .example")).hasText("10.20.0.100");
+		assertThat(page.locator("#stand-ins")).containsText("Virtual IP");
+		assertThat(page.locator("#file-text .example")).hasText("ADDRESS_MISSING");
 		assertThat(page.locator("#needs button").allTextContents()).contains("check.sh", "pg-ha-interface");
 
 		page.fill("#vip", "10.20.0.50");
+		page.fill("#backupHostAddress", "10.20.0.41");
 		page.click("#owner-1");
 		assertThat(page.locator("#file-text .typed"))
 			.hasText(new String[] { "10.20.0.12", "10.20.0.11", "10.20.0.13", "10.20.0.50" });

@@ -39,25 +39,30 @@ import org.springframework.util.MultiValueMap;
  */
 enum Action implements Named {
 
-	ADD_HOST((plan) -> !plan.shape().single()), REMOVE_HOST((plan) -> plan.hosts().size() > 2),
-	SETTINGS((plan) -> true),
-
-	BACKUPS((plan) -> !plan.shape().addOns().backedUp()), POOLER((plan) -> !plan.shape().addOns().pooled()),
-
-	MONITORING((plan) -> !plan.shape().addOns().monitoring() && plan.shape().platform().installed()),
-
+	ADD_HOST((plan) -> !plan.shape().single(), "name", "address", "site"),
+	REMOVE_HOST((plan) -> plan.hosts().size() > 2), SETTINGS((plan) -> true, "postgresqlSettings"),
+	BACKUPS((plan) -> !plan.shape().addOns().backedUp(), "backupHostName", "backupHostAddress", "s3Endpoint",
+			"s3Bucket"),
+	POOLER((plan) -> !plan.shape().addOns().pooled()),
+	MONITORING((plan) -> !plan.shape().addOns().monitoring() && plan.shape().platform().installed(), "monitoringCidrs"),
 	STANDBY((plan) -> OtherSite.of(plan).isEmpty() && OtherSite.isPossible(plan.shape())
-			&& plan.shape().placement() == Placement.TOGETHER),
-
+			&& plan.shape().placement() == Placement.TOGETHER, "standbyHosts", "standbyVip"),
 	FULL((plan) -> plan.shape().design() == Design.SIMPLE && plan.shape().entry() == ClientAccess.KEEPALIVED
 			&& plan.shape().platform().installed()),
-
-	SUGGESTIONS((plan) -> !suggestions(plan).isEmpty()), EDIT((plan) -> true);
+	SUGGESTIONS((plan) -> !suggestions(plan).isEmpty()), EDIT((plan) -> true, "edited");
 
 	private final Predicate<ClusterPlan> offered;
 
-	Action(Predicate<ClusterPlan> offered) {
+	private final List<String> texts;
+
+	Action(Predicate<ClusterPlan> offered, String... texts) {
 		this.offered = offered;
+		this.texts = List.of(texts);
+	}
+
+	/** The names of its text fields. */
+	List<String> texts() {
+		return this.texts;
 	}
 
 	static List<String> offered(ClusterPlan plan) {
@@ -84,7 +89,7 @@ enum Action implements Named {
 		Map<String, Object> inventory = plan.record();
 		UnaryOperator<String> typed = (name) -> Objects.toString(form.getFirst(name), "").strip();
 		Stream.of("backupHostName", "backupHostAddress", "s3Endpoint", "s3Bucket", "monitoringCidrs", "standbyVip")
-			.filter((field) -> !typed.apply(field).isEmpty())
+			.filter((field) -> this.texts.contains(field) && !typed.apply(field).isEmpty())
 			.forEach((field) -> inventory.put(field, typed.apply(field)));
 		switch (this) {
 			case ADD_HOST -> inventory.put("hosts", withHost(plan, typed));
@@ -99,7 +104,7 @@ enum Action implements Named {
 				.filter((answer) -> form.getOrDefault("take", List.of()).contains(answer.question().id()))
 				.forEach((answer) -> answers.put(answer.question().id(), answer.option().id()));
 			default -> {
-				return PendingChange.request(typed.apply("edited"));
+				return PendingChange.edited(typed.apply("edited"));
 			}
 		}
 		return new ClusterRequest(answers, inventory, plan.advice().rulesVersion());

@@ -19,11 +19,9 @@ import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.request.Continuation;
+import dev.pghaadvisor.text.Messages;
 import dev.pghaadvisor.web.input.CarriedOver;
 import dev.pghaadvisor.web.input.TypedInventory;
-
-import org.springframework.http.HttpStatus;
-import org.springframework.web.server.ResponseStatusException;
 
 /**
  * A change that the user is putting together. The form carries both sides as text, so the
@@ -44,14 +42,18 @@ record PendingChange(ClusterPlan running, Recommendation wanted) {
 	 * @throws IllegalArgumentException if the text isn't an answers.yaml
 	 */
 	static ClusterRequest request(String text) {
-		return request(text.getBytes(StandardCharsets.UTF_8));
+		return AnswersYaml.read(AnswersYaml.NAME, text.getBytes(StandardCharsets.UTF_8)).request();
 	}
 
-	static ClusterRequest request(byte[] bytes) {
-		if (bytes.length > ClusterRequest.MAX_BYTES) {
-			throw new ResponseStatusException(HttpStatus.CONTENT_TOO_LARGE);
+	/**
+	 * Our own copy of a file can be longer than the user's, so only typed text has a
+	 * limit.
+	 */
+	static ClusterRequest edited(String text) {
+		if (text.replace("\r\n", "\n").getBytes(StandardCharsets.UTF_8).length > ClusterRequest.MAX_BYTES) {
+			throw new IllegalArgumentException(Messages.text("change.too-long"));
 		}
-		return AnswersYaml.read(AnswersYaml.NAME, bytes).request();
+		return request(text);
 	}
 
 	PendingChange with(Advisor advisor, ClusterRequest request) {

@@ -53,13 +53,13 @@ public class Downloads {
 	public List<ZipChoice> choices(Recommendation recommendation, SmallZip small) {
 		ClusterPlan plan = Objects.requireNonNull(recommendation.plan());
 		BundleKind kind = plan.shape().platform().installed() ? BundleKind.FULL : BundleKind.CONFIGS;
-		ZipChoice whole = new ZipChoice(kind.id(), this.writer.countFiles(plan), List.of(), null);
+		ZipChoice whole = new ZipChoice(kind.id(), List.of(), null);
 		if (!small.offered()) {
 			return List.of(whole);
 		}
 		Assessment ofScript = Objects.requireNonNull(inZip(recommendation, BundleKind.CONFIGS).assessment());
 		OutageBound reported = Objects.requireNonNull(recommendation.assessment()).outage();
-		ZipChoice script = new ZipChoice(BundleKind.CONFIGS.id(), this.writer.countFiles(ofScript.plan()), small.gaps(),
+		ZipChoice script = new ZipChoice(BundleKind.CONFIGS.id(), small.gaps(),
 				ofScript.outage().words().equals(reported.words()) ? null : ofScript.outage());
 		return plan.advice().answers().is("criticality", "lab", "internal") ? List.of(script, whole)
 				: List.of(whole, script);

@@ -2,8 +2,12 @@ package dev.pghaadvisor.web.files;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -13,6 +17,9 @@ import dev.pghaadvisor.bundle.HostFiles;
 import dev.pghaadvisor.bundle.PlacedFile;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.Host;
+import dev.pghaadvisor.plan.OtherSite;
+import dev.pghaadvisor.plan.shape.Role;
 
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.ResponseEntity;
@@ -20,10 +27,11 @@ import org.springframework.http.ResponseEntity;
 /**
  * The file that step three shows beside the form.
  *
- * @param hosts every host's files
+ * @param names every host's name
+ * @param hosts each host's files, or those of an earlier host with the same roles
  * @param host the index of the host whose copy is shown
  */
-public record FilePreview(List<HostFiles> hosts, int host, PlacedFile file) {
+public record FilePreview(List<String> names, List<HostFiles> hosts, int host, PlacedFile file) {
 
 	private static final Pattern COMMENT = Pattern.compile("(?m)^\\h*#.*");
 
@@ -38,10 +46,12 @@ public record FilePreview(List<HostFiles> hosts, int host, PlacedFile file) {
 	 * @param host the host's index
 	 */
 	public static FilePreview of(ClusterPlan plan, String path, String host) {
-		List<HostFiles> hosts = Components.byHost(plan);
-		List<FilePreview> copies = copies(hosts, path::equals);
+		Map<String, HostFiles> byName = byName(plan, host);
+		List<String> names = List.copyOf(byName.keySet());
+		List<HostFiles> hosts = List.copyOf(byName.values());
+		List<FilePreview> copies = copies(names, hosts, path::equals);
 		if (copies.isEmpty()) {
-			copies = copies(hosts, MainConfig.PATRONI::isAt);
+			copies = copies(names, hosts, MainConfig.PATRONI::isAt);
 		}
 		return copies.stream()
 			.filter((copy) -> String.valueOf(copy.host).equals(host))
@@ -49,12 +59,27 @@ public record FilePreview(List<HostFiles> hosts, int host, PlacedFile file) {
 			.orElse(copies.get(0));
 	}
 
-	private static List<FilePreview> copies(List<HostFiles> hosts, Predicate<String> path) {
+	/** Only the shown host needs its own texts, and the sites can share a backup host. */
+	private static Map<String, HostFiles> byName(ClusterPlan plan, String shown) {
+		Map<String, HostFiles> hosts = new LinkedHashMap<>();
+		for (ClusterPlan site : Stream.concat(Stream.of(plan), OtherSite.of(plan).map(OtherSite::plan).stream())
+			.toList()) {
+			Map<Set<Role>, HostFiles> byRoles = new HashMap<>();
+			for (Host host : site.allHosts()) {
+				boolean own = String.valueOf(hosts.size()).equals(shown);
+				hosts.computeIfAbsent(host.name().value(), (name) -> byRoles.compute(Set.copyOf(host.roles()),
+						(roles, earlier) -> (own || earlier == null) ? Components.filesOf(site, host) : earlier));
+			}
+		}
+		return hosts;
+	}
+
+	private static List<FilePreview> copies(List<String> names, List<HostFiles> hosts, Predicate<String> path) {
 		List<FilePreview> copies = new ArrayList<>();
 		for (int host = 0; host < hosts.size(); host++) {
 			for (PlacedFile file : hosts.get(host).files()) {
 				if (!file.secret() && path.test(file.path())) {
-					copies.add(new FilePreview(hosts, host, file));
+					copies.add(new FilePreview(names, hosts, host, file));
 				}
 			}
 		}
@@ -74,14 +99,16 @@ public record FilePreview(List<HostFiles> hosts, int host, PlacedFile file) {
 		return this.hosts.get(this.host).view().platform().installed();
 	}
 
-	public List<Lines.Row> rows(Marks marks) {
-		return Lines.of(this.file.path(), text(), text()).stream().map((row) -> row.with(marks)).toList();
+	public String html(Marks marks) {
+		String text = marks.withGaps(text());
+		return SourceHtml.of(Lines.of(this.file.path(), text, text).stream().map((row) -> row.with(marks)).toList(),
+				false);
 	}
 
 	/** A tab for each main config that any host has. */
 	public List<Choice> tabs() {
 		return Stream.of(MainConfig.values())
-			.flatMap((config) -> copies(this.hosts, config::isAt).stream()
+			.flatMap((config) -> copies(this.names, this.hosts, config::isAt).stream()
 				.limit(1)
 				.map((first) -> new Choice(config.title(), first.file.path(), config.isAt(this.file.path()))))
 			.toList();
@@ -89,9 +116,8 @@ public record FilePreview(List<HostFiles> hosts, int host, PlacedFile file) {
 
 	/** The hosts that have this file. */
 	public List<Choice> owners() {
-		return copies(this.hosts, this.file.path()::equals).stream()
-			.map((copy) -> new Choice(this.hosts.get(copy.host).name(), String.valueOf(copy.host),
-					copy.host == this.host))
+		return copies(this.names, this.hosts, this.file.path()::equals).stream()
+			.map((copy) -> new Choice(this.names.get(copy.host), String.valueOf(copy.host), copy.host == this.host))
 			.toList();
 	}
 

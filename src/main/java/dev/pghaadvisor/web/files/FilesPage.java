@@ -81,7 +81,7 @@ public final class FilesPage {
 			model.addAttribute("prose", MarkdownPage.html(text, files.keySet(), links));
 		}
 		else {
-			model.addAttribute("rows", Lines.of(shown, text, other));
+			model.addAttribute("rows", SourceHtml.of(Lines.of(shown, text, other), true));
 		}
 		model.addAttribute("links", links);
 		return "files";

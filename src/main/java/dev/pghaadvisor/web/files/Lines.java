@@ -69,7 +69,7 @@ final class Lines {
 	 */
 	static List<Row> of(String path, String text, String other) {
 		List<String> lines = text.lines().toList();
-		Set<Integer> changed = changed(lines, other.lines().toList());
+		Set<Integer> changed = text.equals(other) ? Set.of() : changed(lines, other.lines().toList());
 		boolean prose = PROSE.matcher(path).matches();
 		List<Row> rows = new ArrayList<>();
 		List<String> reason = new ArrayList<>();

@@ -19,6 +19,11 @@ public record Marks(Set<String> typed, Set<String> examples) {
 	/** A whole name, address or subnet, so that 10.0.0.1 isn't found in 10.0.0.11. */
 	private static final Pattern VALUE = Pattern.compile("(?<address>\\d+(?:[.]\\d+){3})(?:/\\d+)?|\\w[\\w.-]*");
 
+	/** No program accepts this as an address. */
+	private static final String GAP = "ADDRESS_MISSING";
+
+	private static final Pattern ADDRESS = Pattern.compile("\\d{1,3}(?:[.]\\d{1,3}){3}");
+
 	public Marks {
 		typed = Set.copyOf(typed);
 		examples = Set.copyOf(examples);
@@ -31,8 +36,14 @@ public record Marks(Set<String> typed, Set<String> examples) {
 	public static Stream<String> valuesIn(String field) {
 		return VALUE.matcher(field)
 			.results()
-			.flatMap((value) -> Stream.of(value.group(), value.group().replaceFirst("/.*", "")))
-			.filter((value) -> !value.matches("\\d+"));
+			.flatMap((value) -> Stream.of(value.group(), value.group().split("/")[0]))
+			.filter((value) -> !value.chars().allMatch(Character::isDigit));
+	}
+
+	/** Hides the addresses that we invented, because they could be other machines'. */
+	public String withGaps(String text) {
+		return this.examples.isEmpty() ? text : ADDRESS.matcher(text)
+			.replaceAll((address) -> this.examples.contains(address.group()) ? "<" + GAP + ">" : address.group());
 	}
 
 	/** Splits a token around the marked values. */
@@ -56,7 +67,7 @@ public record Marks(Set<String> typed, Set<String> examples) {
 	}
 
 	private String kind(String value) {
-		if (this.examples.contains(value)) {
+		if (value.equals(GAP) || this.examples.contains(value)) {
 			return "example";
 		}
 		return this.typed.contains(value) ? "typed" : "";

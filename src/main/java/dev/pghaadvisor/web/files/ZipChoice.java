@@ -10,9 +10,8 @@ import org.jspecify.annotations.Nullable;
  * A download that step three offers.
  *
  * @param id the value of the parameter {@code files}
- * @param files how many files it has
  * @param gaps the requirements that only the other zip meets
  * @param outage the outage with its files, or null if the report already states it
  */
-public record ZipChoice(String id, int files, List<Message> gaps, @Nullable OutageBound outage) {
+public record ZipChoice(String id, List<Message> gaps, @Nullable OutageBound outage) {
 }

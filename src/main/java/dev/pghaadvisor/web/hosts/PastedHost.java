@@ -12,9 +12,11 @@ import dev.pghaadvisor.request.Printable;
  * @param fields the host's form fields, other than its roles
  * @param roles the roles that the text states or that the host's name suggests
  * @param witness whether the host is meant to complete the etcd on the database hosts
+ * @param unclear the words that leave its roles open, or empty
  * @param question what the text leaves open about the address, or empty
  */
-public record PastedHost(Map<String, String> fields, Set<Role> roles, boolean witness, String question) {
+public record PastedHost(Map<String, String> fields, Set<Role> roles, boolean witness, String unclear,
+		String question) {
 
 	/** The name, or else the address. */
 	public String title() {
@@ -22,10 +24,13 @@ public record PastedHost(Map<String, String> fields, Set<Role> roles, boolean wi
 	}
 
 	public PastedHost with(Set<Role> others) {
-		return new PastedHost(this.fields, others, this.witness, this.question);
+		return new PastedHost(this.fields, others, this.witness, this.unclear, this.question);
 	}
 
-	/** Returns whether the host only keeps backups. */
+	public boolean isUnclear() {
+		return !this.unclear.isEmpty();
+	}
+
 	public boolean isBackupHost() {
 		return this.roles.equals(Set.of(Role.PGBACKREST));
 	}

@@ -22,10 +22,7 @@ public record PastedHosts(List<PastedHost> hosts, List<String> skipped, String d
 
 	private static final int LONGEST = 20_000;
 
-	/**
-	 * @throws IllegalArgumentException if the text is too long, contains no hosts or
-	 * contains too many hosts
-	 */
+	/** Refuses a text that is too long, or has no hosts or too many. */
 	public static PastedHosts read(String text) {
 		if (text.length() > LONGEST) {
 			throw new IllegalArgumentException("The text is longer than " + LONGEST + " characters");
@@ -36,13 +33,13 @@ public record PastedHosts(List<PastedHost> hosts, List<String> skipped, String d
 			.replaceAll("\\R", "\n");
 		List<String> lines = plain.lines().toList();
 		Listing listing = new Listing();
-		if (TreeReader.read(plain, listing) || LineReader.readSshConfig(lines, listing)) {
+		if (new TreeReader(listing).read(plain) || new LineReader(listing, lines).readSshConfig()) {
 			lines.forEach(listing::noteComment);
 		}
 		else {
-			List<String> bare = lines.stream().map(Markup::withoutStyles).toList();
+			List<String> bare = Markup.withoutStyles(lines, listing);
 			if (!TableReader.read(bare, listing)) {
-				LineReader.read(bare, listing);
+				new LineReader(listing, bare).read();
 			}
 		}
 		PastedHosts pasted = new Selection(listing).hosts();
@@ -60,18 +57,16 @@ public record PastedHosts(List<PastedHost> hosts, List<String> skipped, String d
 		return pasted;
 	}
 
-	/**
-	 * Returns whether the text is only a list of names and addresses, which needs no
-	 * confirmation.
-	 */
+	/** Returns whether the text only has names and addresses, which need no check. */
 	public boolean isPlain() {
-		return this.skipped.isEmpty() && !isAmbiguous() && this.hosts.stream()
+		return this.skipped.isEmpty() && this.vip.isEmpty() && !isAmbiguous() && this.hosts.stream()
 			.allMatch(
 					(host) -> host.roles().isEmpty() && Set.of("name", "address").containsAll(host.fields().keySet()));
 	}
 
 	public boolean isAmbiguous() {
-		return !this.doubt.isEmpty() || this.hosts.stream().anyMatch((host) -> !host.question().isEmpty());
+		return !this.doubt.isEmpty()
+				|| this.hosts.stream().anyMatch((host) -> host.isUnclear() || !host.question().isEmpty());
 	}
 
 }

@@ -1,96 +1,93 @@
 package dev.pghaadvisor.web.hosts;
 
-import java.util.ArrayList;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/**
- * Reads a table with a header row: CSV, a spreadsheet's cells, Markdown, or the output of
- * a tool such as patronictl.
- */
-final class TableReader {
+import dev.pghaadvisor.text.Messages;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
+import org.apache.commons.io.function.Uncheck;
 
-	private static final List<String> SEPARATORS = List.of("[|\\u2502]", "\t", ";", ",", " {2,}", " +");
+/** Reads CSV, a spreadsheet's cells, Markdown, or a table such as patronictl's. */
+record TableReader(String separator, Listing listing) {
 
-	private TableReader() {
-	}
-
-	/**
-	 * Returns false if the text has no header row with a column for names or addresses.
-	 */
+	/** Returns false if the text has no header row with a column for addresses. */
 	static boolean read(List<String> lines, Listing listing) {
-		for (int index = 0; index < lines.size() && !Addresses.occursIn(lines.get(index))
-				&& !lines.get(index).strip().startsWith("["); index++) {
-			String first = lines.stream().skip(index + 1L).filter(Addresses::occursIn).findFirst().orElse("");
-			for (String separator : SEPARATORS) {
-				List<String> header = cells(lines.get(index).replaceFirst("^\\s*#\\s*(?=\\p{L})", ""), separator)
-					.stream()
+		String first = lines.stream().filter(Addresses.ANYWHERE).findFirst().orElse("");
+		List<String> above = lines.stream()
+			.takeWhile((line) -> !Addresses.ANYWHERE.test(line) && !line.strip().startsWith("["))
+			.limit(22)
+			.toList();
+		for (String line : above) {
+			for (String separator : List.of("|", "\t", ";", ",", "  ", " ")) {
+				TableReader table = new TableReader(separator, listing);
+				List<String> header = table.cells(line.replaceFirst("^\\s*#\\s*(?=\\p{L})", ""))
 					.map(Listing::key)
 					.toList();
-				if (header.stream().filter((name) -> !name.isEmpty()).count() > 1
-						&& header.stream().anyMatch(Addresses::isColumn)
-						&& fits(header, cells(first, separator), separator)) {
-					readRows(lines, index, header, separator, listing);
+				// Spaces also occur inside cells, so the first row must have as many.
+				boolean fits = table.isSpaced() ? table.cells(first).count() == header.size()
+						: table.cells(first).count() > 1;
+				if (fits && header.stream().filter((name) -> !name.isEmpty()).count() > 1
+						&& header.stream().anyMatch(Addresses::isColumn)) {
+					table.readRows(lines, above.indexOf(line), header);
 					return true;
 				}
-			}
-			if (index > 20) {
-				break;
 			}
 		}
 		return false;
 	}
 
-	/**
-	 * Spaces also occur inside cells, so they only separate a header that has as many
-	 * cells as the first row.
-	 */
-	private static boolean fits(List<String> header, List<String> row, String separator) {
-		return separator.startsWith(" ") ? header.size() == row.size() : row.size() > 1;
-	}
-
-	private static void readRows(List<String> lines, int at, List<String> header, String separator, Listing listing) {
-		for (int index = 0; index < lines.size(); index++) {
-			String line = lines.get(index);
-			List<String> cells = cells(line, separator);
-			boolean border = !line.matches(".*[\\p{L}0-9].*") || line.matches("\\s*(#|[+].*[+]\\s*$|sep=).*");
-			if (index != at && line.strip().startsWith("#")) {
-				listing.noteComment(line);
-			}
-			if (index == at || border || cells.stream().map(Listing::key).toList().equals(header)) {
-				continue;
-			}
-			// Only a real separator shows that a row's address is missing.
-			boolean note = cells.stream().noneMatch(Addresses::resemblesAddress) && !Addresses.occursIn(line)
-					&& (separator.startsWith(" ") || cells.stream().filter((cell) -> !cell.isBlank()).count() < 2);
-			if (index < at || note) {
-				listing.skip(index, line);
-				continue;
-			}
-			Listing.Entry host = listing.row("");
-			boolean aligned = !separator.startsWith(" ") || cells.size() == header.size();
-			for (int column = 0; column < cells.size(); column++) {
-				host.put((aligned && column < header.size()) ? header.get(column) : "", cells.get(column));
-			}
-		}
-	}
-
-	private static List<String> cells(String line, String separator) {
-		List<String> cells = new ArrayList<>();
-		StringBuilder cell = new StringBuilder();
-		// A quoted cell can contain the separator.
-		String[] parts = (separator.startsWith(" ") ? line.strip() : line).split("\"", -1);
-		for (int part = 0; part < parts.length; part++) {
-			String[] pieces = (part % 2 == 1) ? new String[] { parts[part] } : parts[part].split(separator, -1);
-			for (int piece = 0; piece < pieces.length; piece++) {
-				if (piece > 0) {
-					cells.add(cell.toString().strip());
-					cell.setLength(0);
+	private void readRows(List<String> lines, int at, List<String> header) {
+		int index = 0;
+		try (CSVParser rows = parser(lines, false)) {
+			for (CSVRecord row : rows) {
+				String line = lines.get(index);
+				this.listing.noteComment((index != at && line.strip().startsWith("#")) ? line : "");
+				boolean border = !line.matches(".*[\\p{L}0-9].*") || line.matches("\\s*(#|[+].*[+]\\s*$|sep=).*");
+				boolean content = index != at && !border && !row.stream().map(Listing::key).toList().equals(header);
+				if (content && (index < at || !add(row.toList(), header))) {
+					this.listing.skip(index, line);
 				}
-				cell.append(pieces[piece]);
+				index = (int) rows.getCurrentLineNumber();
 			}
 		}
-		cells.add(cell.toString().strip());
-		return cells;
+		catch (IOException | UncheckedIOException ex) {
+			throw new IllegalArgumentException(Messages.text("hosts.open-quote", index + 1), ex);
+		}
+	}
+
+	/** Returns false for a note. Only a real separator shows a missing address. */
+	private boolean add(List<String> cells, List<String> header) {
+		if (cells.stream().noneMatch(Addresses.ANYWHERE.or(Addresses::resemblesAddress))
+				&& (isSpaced() || cells.stream().filter((cell) -> !cell.isBlank()).count() < 2)) {
+			return false;
+		}
+		Entry host = this.listing.row("", "");
+		int named = (!isSpaced() || cells.size() == header.size()) ? header.size() : 0;
+		IntStream.range(0, cells.size()).forEach((at) -> host.put((at < named) ? header.get(at) : "", cells.get(at)));
+		return true;
+	}
+
+	private boolean isSpaced() {
+		return this.separator.startsWith(" ");
+	}
+
+	private Stream<String> cells(String line) {
+		return parser(List.of(line), true).stream().flatMap(CSVRecord::stream);
+	}
+
+	/** A lenient parser accepts a quotation mark that is never closed. */
+	private CSVParser parser(List<String> lines, boolean lenient) {
+		Stream<String> even = lines.stream()
+			.map((line) -> isSpaced() ? line.strip().replaceAll(this.separator + "+", this.separator) : line);
+		CSVFormat.Builder format = CSVFormat.DEFAULT.builder().setDelimiter(this.separator).setIgnoreEmptyLines(false);
+		format.setIgnoreSurroundingSpaces(!this.separator.isBlank()).setTrailingData(true).setLenientEof(lenient);
+		return Uncheck
+			.get(() -> CSVParser.parse(String.join("\n", even.toList()).replace('\u2502', '|'), format.get()));
 	}
 
 }

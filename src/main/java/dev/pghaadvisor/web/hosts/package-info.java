@@ -1,7 +1,4 @@
-/**
- * Reads the hosts that users paste: lists, tables, Ansible inventories and the output of
- * other tools.
- */
+/** Reads the hosts that users paste: lists, tables, inventories and tools' output. */
 @ApplicationModule(allowedDependencies = { "text", "yaml", "questionnaire", "plan", "request" })
 @NullMarked
 package dev.pghaadvisor.web.hosts;

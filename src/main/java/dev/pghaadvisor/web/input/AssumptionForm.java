@@ -1,6 +1,7 @@
 package dev.pghaadvisor.web.input;
 
 import java.math.BigDecimal;
+import java.text.DecimalFormatSymbols;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -17,18 +18,20 @@ import dev.pghaadvisor.forecast.availability.TypedAssumptions;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.review.FactsCode;
+import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 
 /**
- * Form for the availability assumptions. Values that differ from the defaults are kept in
- * the link.
+ * Form for the availability assumptions. Typed values are kept in the link, even if they
+ * equal a default, because other answers have other defaults.
  *
  * @param groups one group per event, or empty if there is no cluster
  * @param carried parameters to keep in the link
- * @param typed the user's valid numbers that differ from the defaults
+ * @param typed the user's valid numbers
  * @param canonical whether the query string is minimal
  */
 public record AssumptionForm(List<Group> groups, Map<String, String> carried, TypedAssumptions typed,
@@ -43,6 +46,9 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 	 * separately.
 	 */
 	private static final Pattern NUMBER = Pattern.compile("[0-9]{1,6}([.,][0-9]{1,3})?");
+
+	/** A thousands separator in one country is a decimal point in another. */
+	private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}");
 
 	/** The form fields for one event, with the reason for their defaults. */
 	record Group(String title, String because, List<FormField> fields) {
@@ -152,22 +158,35 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 			List<String> values = this.query.getOrDefault(name, List.of());
 			String typed = values.isEmpty() ? "" : Printable.seen(values.get(0)).strip();
 			String hint = "0 to " + most + ", usually " + text(usual) + ".";
-			boolean readable = NUMBER.matcher(typed).matches();
-			double number = readable ? Double.parseDouble(typed.replace(',', '.')) : usual;
-			if (!typed.isEmpty() && (!readable || number > most)) {
+			if (typed.isEmpty()) {
+				this.canonical &= values.isEmpty();
+				return new FormField(name, name, label, hint, "", "");
+			}
+			String error = error(typed, most);
+			if (!error.isEmpty()) {
 				this.carried.put(name, typed);
 				return new FormField(name, name, label, hint, typed,
-						"Enter a number from 0 to %d, such as 0.5. Until then, %s is used.".formatted(most,
-								text(usual)));
+						error + " Until then, " + text(usual) + " is used.");
 			}
-			if (number != usual) {
-				taker.take(number);
-				this.carried.put(name, text(number));
+			taker.take(number(typed));
+			String plain = text(number(typed));
+			this.carried.put(name, plain);
+			this.canonical &= values.equals(List.of(plain));
+			char point = DecimalFormatSymbols.getInstance(LocaleContextHolder.getLocale()).getDecimalSeparator();
+			return new FormField(name, name, label, hint, plain.replace('.', point), "");
+		}
+
+		private static String error(String typed, int most) {
+			if (!NUMBER.matcher(typed).matches() || number(typed) > most) {
+				return "Enter a number from 0 to %d, such as 0.5.".formatted(most);
 			}
-			this.canonical &= values.size() <= 1
-					&& (values.isEmpty() ? "" : values.get(0)).equals(this.carried.getOrDefault(name, ""))
-					&& (values.isEmpty() || !typed.isEmpty());
-			return new FormField(name, name, label, hint, text(number), "");
+			// A link drops leading zeros, so the number must be clear without them.
+			return (AMBIGUOUS.matcher(typed).matches() || AMBIGUOUS.matcher(text(number(typed))).matches())
+					? Messages.text("assumption.ambiguous") : "";
+		}
+
+		private static double number(String typed) {
+			return Double.parseDouble(typed.replace(',', '.'));
 		}
 
 		private static String text(double number) {

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -43,6 +45,12 @@ public class Drafts {
 
 	private final Advisor advisor;
 
+	/** Each update of step three needs the same example clusters as the one before. */
+	private final Cache<List<Object>, Recommendation> examples = Caffeine.newBuilder()
+		.maximumSize(100)
+		.softValues()
+		.build();
+
 	public Drafts(Advisor advisor) {
 		this.advisor = advisor;
 	}
@@ -58,6 +66,19 @@ public class Drafts {
 	/** The recommendation with example hosts. */
 	private Recommendation consult(GivenAnswers given) {
 		return this.advisor.consult(given.answers().given(), given.built());
+	}
+
+	/**
+	 * Nothing keeps the user's addresses, so a cluster with an existing etcd is planned
+	 * again.
+	 */
+	private Recommendation example(GivenAnswers given, Map<String, Object> inventory) {
+		Map<String, String> answers = given.answers().given();
+		if (inventory.containsKey(InventoryFields.ETCD_ENDPOINTS.id())) {
+			return this.advisor.consult(answers, inventory);
+		}
+		return this.examples.get(List.of(answers, Map.copyOf(inventory)),
+				(key) -> this.advisor.consult(answers, inventory));
 	}
 
 	public Draft ofForm(MultiValueMap<String, String> form) {
@@ -120,7 +141,7 @@ public class Drafts {
 		HostTable table = HostTable.of(typed, given.cluster(), (hosts) -> {
 			Map<String, Object> inventory = new LinkedHashMap<>(given.built());
 			inventory.putAll(hosts);
-			return this.advisor.evaluate(given.answers().given(), inventory).plan();
+			return example(given, inventory).plan();
 		});
 		List<InputError> errors = new ArrayList<>(TypedCoverPage.errors(typed));
 		errors.addAll(table.gaps());
@@ -177,12 +198,16 @@ public class Drafts {
 			inventory.put(InventoryFields.ETCD_ENDPOINTS.id(),
 					EtcdEndpoint.EXAMPLES.stream().map(Object::toString).toList());
 		}
-		given.gigabytes().ifPresent((size) -> inventory.put(StatedSize.FIELD, size));
+		given.gigabytes().ifPresent((size) -> inventory.put(StatedSize.FIELD, size.toString()));
+		if (table.advised() != null && table.sheet() != null && table.sheet().first().isSuggested()) {
+			// The advised cluster has these roles, and is already planned.
+			inventory.remove("hosts");
+		}
 		if (table.sheet() != null && !table.sheet().second().rows().isEmpty()) {
 			inventory.putAll(table.sheet().exampleStandby());
 		}
 		try {
-			Recommendation examples = this.advisor.consult(given.answers().given(), inventory);
+			Recommendation examples = example(given, inventory);
 			if (table.sheet() != null && canKeepServer(examples)) {
 				for (KeptChoice.Option host : new KeptChoice(table.sheet()).options()) {
 					if (host.chosen()) {

@@ -115,6 +115,13 @@ public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integ
 				gigabytes, replaced, !superfluous);
 	}
 
+	/** The notice about a typed size that is invalid, or empty. */
+	public static String sizeError(String typed) {
+		List<String> notices = new ArrayList<>();
+		size(typed, notices);
+		return String.join(" ", notices);
+	}
+
 	private static Optional<Integer> size(String typed, List<String> replaced) {
 		try {
 			return typed.isBlank() ? Optional.empty() : Optional.of(StatedSize.read(typed));

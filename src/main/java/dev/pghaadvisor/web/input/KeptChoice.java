@@ -83,7 +83,8 @@ public record KeptChoice(HostSheet sheet) {
 	HostSheet amongFirst(int databases) {
 		SiteRows site = this.sheet.first();
 		int from = this.sheet.typed().containsKey(SHOWN) ? shownRow() : chosenRow();
-		if (from < databases || from >= site.rows().size() || !site.isSuggested()) {
+		if (from < databases || !site.isSuggested() && databases >= 3 || from >= site.rows().size()
+				|| !site.followsAnswers()) {
 			return this.sheet;
 		}
 		int to = databases - 1;

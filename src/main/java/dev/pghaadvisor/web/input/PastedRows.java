@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StandbyHosts;
+import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Role;
@@ -65,6 +66,7 @@ final class PastedRows {
 		List<PastedHost> backups = new ArrayList<>();
 		this.pasted.hosts().forEach((host) -> (host.isBackupHost() ? backups : hosts).add(host));
 		if (backups.isEmpty() && !this.pasted.stated() && takesBackupHost()
+				&& hosts.stream().noneMatch(PastedHost::isUnclear)
 				&& hosts.size() == first.members().size() + second.members().size() + 1
 				&& !StringUtils.hasText(this.typed.getFirst(InventoryFields.BACKUP_HOST_ADDRESS.id()))) {
 			backups.add(hosts.remove(hosts.size() - 1));
@@ -87,10 +89,12 @@ final class PastedRows {
 			this.questions
 				.add(new InputError("hosts", this.pasted.doubt(), List.of(Messages.text("hosts.one-cluster"))));
 		}
-		if (this.usual.shape().entry() == ClientAccess.KEEPALIVED) {
-			virtualIp(hosts);
-		}
-		HostSheet sheet = new HostSheet(this.typed, first.with(rows(first, hosts, byPosition)), second.with(standby));
+		virtualIp(hosts);
+		List<HostRow> rows = rows(first, hosts, byPosition);
+		boolean proposed = !this.pasted.stated() && this.pasted.hosts().stream().noneMatch(PastedHost::isUnclear);
+		HostSheet sheet = proposed
+				? new HostSheet(this.typed, first.with(rows).asProposed(), second.with(standby).asProposed())
+				: new HostSheet(this.typed, first.with(rows), second.with(standby));
 		IntStream.range(0, hosts.size())
 			.filter((index) -> hosts.get(index).roles().contains(Role.PGBACKREST))
 			.forEach((index) -> {
@@ -134,7 +138,11 @@ final class PastedRows {
 				this.questions.add(new InputError(site.name(rows.size()) + ".address", host.question(),
 						List.of("the one that the hosts use to reach each other")));
 			}
-			rows.add(new HostRow(host.fields(), roles.get(rows.size())));
+			if (host.isUnclear()) {
+				this.questions.add(new InputError(site.name(rows.size()) + "." + StatedRoles.FIELD,
+						Messages.text("hosts.unclear-role", host.unclear()), List.of()));
+			}
+			rows.add(new HostRow(host.fields(), host.isUnclear() ? Set.of() : roles.get(rows.size())));
 		}
 		roles.stream().skip(hosts.size()).map(HostRow::empty).forEach(rows::add);
 		return rows;
@@ -173,12 +181,18 @@ final class PastedRows {
 	}
 
 	private void virtualIp(List<PastedHost> hosts) {
-		if (!this.pasted.vip().isEmpty() && !StringUtils.hasText(this.typed.getFirst(InventoryFields.VIP.id()))) {
+		boolean wanted = this.usual.shape().entry() == ClientAccess.KEEPALIVED;
+		if (wanted && !this.pasted.vip().isEmpty()
+				&& !StringUtils.hasText(this.typed.getFirst(InventoryFields.VIP.id()))) {
 			this.typed.set(InventoryFields.VIP.id(), this.pasted.vip());
-			this.notes.removeIf((note) -> note.matches("(?i)\"[^\"]*vip\" was skipped.*"));
 			this.notes.add(Messages.text("hosts.pasted-vip"));
 		}
-		if (hosts.stream().anyMatch((host) -> CLOUD_ZONE.matcher(host.fields().getOrDefault("site", "")).matches())) {
+		else if (!this.pasted.vip().isEmpty()
+				&& !this.pasted.vip().equals(this.typed.getFirst(InventoryFields.VIP.id()))) {
+			this.notes.add(Messages.text("hosts.pasted-vip-unused", this.pasted.vip()));
+		}
+		if (wanted && hosts.stream()
+			.anyMatch((host) -> CLOUD_ZONE.matcher(host.fields().getOrDefault("site", "")).matches())) {
 			this.notes.add(0, Messages.text("hosts.cloud-zones"));
 		}
 	}

@@ -12,18 +12,20 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-import org.springframework.util.MultiValueMap;
-
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.questionnaire.Typed;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.MultiValueMap;
 
 /**
  * The rows of one site.
  *
  * @param prefix the start of their fields' names
- * @param suggested the {@link #layout()} that the advisor proposed. Rows that still have
- * it follow the answers
+ * @param suggested the {@link #layout()} that the answers call for. If the user has
+ * another number of hosts, a slash and the layout that we proposed for those follow. Rows
+ * that still have either layout follow the answers
  */
 public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 
@@ -61,13 +63,39 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 	}
 
 	public boolean isSuggested() {
-		return members().isEmpty() || layout().equals(this.suggested);
+		return members().isEmpty() || layout().equals(advised());
+	}
+
+	/** Returns whether the user has set no role, even if rows were added or removed. */
+	public boolean followsAnswers() {
+		return isSuggested() || this.suggested.equals(asProposed().suggested);
+	}
+
+	private String advised() {
+		return this.suggested.split("/", -1)[0];
+	}
+
+	/** Marks the rows' roles as ours. */
+	SiteRows asProposed() {
+		return new SiteRows(this.prefix, this.rows, isSuggested() ? advised() : advised() + "/" + layout());
+	}
+
+	/** Gives up the rows' roles, so that {@link #filling} assigns them again. */
+	SiteRows withoutOwnRoles() {
+		return new SiteRows(this.prefix, this.rows, "").asProposed();
+	}
+
+	private boolean wasLaidOutFor(List<Set<Role>> roles) {
+		return with(roles.stream().map(HostRow::empty).toList()).layout().equals(advised());
 	}
 
 	/**
 	 * Gives the rows these roles, unless the user chose others or filled in more rows.
 	 */
 	SiteRows following(List<Set<Role>> roles) {
+		if (!isSuggested() && wasLaidOutFor(roles)) {
+			return this;
+		}
 		List<HostRow> old = members();
 		List<HostRow> laid = IntStream.range(0, roles.size())
 			.mapToObj(
@@ -82,10 +110,12 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 	 * layout has it.
 	 * @param spare supplies the missing rows, and receives those that are left over
 	 */
-	SiteRows filling(List<Set<Role>> roles, List<HostRow> spare) {
-		if (!isSuggested()) {
-			return following(roles);
+	SiteRows filling(List<Set<Role>> advised, List<HostRow> spare) {
+		boolean unchanged = wasLaidOutFor(advised);
+		if (!followsAnswers() || !isSuggested() && unchanged) {
+			return following(advised);
 		}
+		List<Set<Role>> roles = isSuggested() ? advised : withReplicas(advised);
 		spare.addAll(0, members());
 		List<Optional<HostRow>> sameJob = new ArrayList<>();
 		for (Set<Role> wanted : roles) {
@@ -93,11 +123,28 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 		}
 		List<HostRow> laid = new ArrayList<>();
 		for (Set<Role> wanted : roles) {
-			Optional<HostRow> host = sameJob.get(laid.size())
-				.or(() -> take(spare, (row) -> !row.isBackup() && !row.isBlank()));
+			Optional<HostRow> same = sameJob.get(laid.size());
+			// In a new layout, no row stays empty while an address is left over.
+			Optional<HostRow> host = same.filter((row) -> unchanged || !row.isBlank())
+				.or(() -> take(spare, (row) -> !row.isBackup() && !row.isBlank()))
+				.or(() -> same);
 			laid.add(host.orElse(HostRow.empty(wanted)).with(wanted));
 		}
-		return new SiteRows(this.prefix, withMembers(laid).rows, with(laid).layout());
+		return new SiteRows(this.prefix, withMembers(laid).rows, with(laid.subList(0, advised.size())).layout())
+			.asProposed();
+	}
+
+	/**
+	 * The user's further hosts become replicas, unless the answers limit the cluster to
+	 * fewer than three.
+	 */
+	private List<Set<Role>> withReplicas(List<Set<Role>> advised) {
+		List<Set<Role>> roles = new ArrayList<>(advised);
+		boolean grows = advised.stream().filter((host) -> host.contains(Role.POSTGRESQL)).count() >= 3;
+		while (grows && roles.size() < members().size()) {
+			roles.add(Set.of(Role.POSTGRESQL));
+		}
+		return roles;
 	}
 
 	/** Lets two machines change places, while each row keeps its roles. */
@@ -169,12 +216,22 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 			.mapToObj(old::get)
 			.toList());
 		if (this.prefix.equals(button) && left.size() < MOST) {
-			left.add(HostRow.empty((left.size() < 3) ? Set.of(Role.POSTGRESQL, Role.ETCD) : Set.of(Role.POSTGRESQL)));
+			left.add(HostRow.empty(rolesOfNewRow()));
 		}
 		if (left.size() == 1 && old.size() > 1) {
 			left.set(0, left.get(0).with(Set.of(Role.POSTGRESQL, Role.ETCD)));
 		}
-		return withMembers(left);
+		return followsAnswers() ? withMembers(left).asProposed() : withMembers(left);
+	}
+
+	/** A new row takes the place of one that was removed, or else has a replica. */
+	private Set<Role> rolesOfNewRow() {
+		List<String> missing = new ArrayList<>(Typed.list(advised()));
+		Typed.list(layout()).forEach(missing::remove);
+		if (followsAnswers() && !missing.isEmpty() && members().size() < Typed.list(advised()).size()) {
+			return HostRow.of(Map.of(StatedRoles.FIELD, missing.get(0))).roles();
+		}
+		return (members().size() < 3) ? Set.of(Role.POSTGRESQL, Role.ETCD) : Set.of(Role.POSTGRESQL);
 	}
 
 	public String name(int index) {

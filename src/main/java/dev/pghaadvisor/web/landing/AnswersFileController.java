@@ -6,15 +6,14 @@ import java.util.List;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
-import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
+import dev.pghaadvisor.web.input.AnswersUpload;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.TypedInventory;
 import dev.pghaadvisor.web.wizard.HostsPage;
 import jakarta.servlet.http.HttpServletResponse;
 
-import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -47,13 +46,8 @@ class AnswersFileController {
 	@PostMapping(path = { "/advice", "/advice/hosts" }, consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
 	String load(@RequestParam("file") MultipartFile file, Model model, HttpServletResponse response)
 			throws IOException {
-		ClusterRequest saved;
-		try {
-			saved = AnswersYaml.read(AnswersYaml.NAME, file.getBytes()).request();
-		}
-		catch (IllegalArgumentException ex) {
-			response.setStatus(HttpStatus.BAD_REQUEST.value());
-			model.addAttribute("fileError", ex.getMessage());
+		ClusterRequest saved = AnswersUpload.read(file, model, response).orElse(null);
+		if (saved == null) {
 			return "change";
 		}
 		EarlierAnswers migrated = saved.migrated(this.advisor.ruleBook());

@@ -117,6 +117,9 @@ class ReviewController {
 			uploads.add(new Upload("", paste));
 		}
 		for (MultipartFile file : Objects.requireNonNullElse(files, List.<MultipartFile>of())) {
+			if (!FileText.isText(file.getBytes())) {
+				throw UnreadableInputException.of("refusal.archive");
+			}
 			if (!file.isEmpty()) {
 				uploads.add(new Upload(Objects.toString(file.getOriginalFilename(), ""),
 						FileText.decoded(file.getBytes())));

@@ -55,6 +55,17 @@ public class ErrorPages extends AbstractErrorController {
 		return (request.getAttribute(ERRORS) instanceof List<?> errors) ? errors : List.of();
 	}
 
+	/** What the request sent, which decides its limit. */
+	private static String sent(HttpServletRequest request) {
+		Object route = request.getAttribute(RequestDispatcher.ERROR_REQUEST_URI);
+		if ("/review".equals(route)) {
+			return "review";
+		}
+		return ("/change".equals(route)
+				|| String.valueOf(request.getContentType()).startsWith(MediaType.MULTIPART_FORM_DATA_VALUE)) ? "answers"
+						: "form";
+	}
+
 	@RequestMapping(produces = MediaType.TEXT_HTML_VALUE)
 	ModelAndView page(HttpServletRequest request, HttpServletResponse response) {
 		HttpStatus status = statusOf(request);
@@ -62,7 +73,7 @@ public class ErrorPages extends AbstractErrorController {
 		// The failed page's model must not break the error page.
 		request.removeAttribute("view");
 		Map<String, Object> model = Map.of("status", status.value(), "title", status.getReasonPhrase(), "requestId",
-				RequestId.current(), "errors", errors(request));
+				RequestId.current(), "errors", errors(request), "sent", sent(request));
 		ModelAndView page = resolveErrorView(request, response, status, model);
 		return (page != null) ? page : new ModelAndView("error", model);
 	}

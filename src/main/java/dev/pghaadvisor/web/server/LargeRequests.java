@@ -25,7 +25,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 @Order(Ordered.HIGHEST_PRECEDENCE + 3)
 class LargeRequests extends OncePerRequestFilter {
 
-	/** More than the largest other form, even if every byte is percent-encoded. */
+	/** More than an ordinary form, even if every byte is percent-encoded. */
 	private static final int LARGE = 200 * 1024;
 
 	private static final int PATIENCE_SECONDS = 10;
@@ -40,9 +40,6 @@ class LargeRequests extends OncePerRequestFilter {
 		long length = request.getContentLengthLong();
 		if (!request.getMethod().equals("POST") || !(review || form) || (length >= 0 && length <= LARGE)) {
 			chain.doFilter(request, response);
-		}
-		else if (!review && length > LARGE) {
-			response.sendError(HttpStatus.CONTENT_TOO_LARGE.value());
 		}
 		else if (hasTurn()) {
 			try {

@@ -17,7 +17,6 @@ import org.apache.tomcat.util.http.InvalidParameterException;
 
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
-import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
@@ -79,22 +78,25 @@ class ReadableParameters extends OncePerRequestFilter {
 	}
 
 	/**
-	 * The container's limits are sized for a review. Other forms stay far below 64 KB,
-	 * even with every field at its maximum length.
+	 * The container's limits are sized for a review. Files and pasted hosts have their
+	 * own limits, which their fields explain.
 	 */
-	private static boolean isTooLarge(HttpServletRequest request) throws IOException, ServletException {
+	private static boolean isTooLarge(HttpServletRequest request) {
 		long size = request.getParameterMap()
 			.entrySet()
 			.stream()
+			.filter((field) -> !field.getKey().equals("hostList"))
 			.mapToLong((field) -> Stream.of(field.getValue())
 				.mapToLong((value) -> field.getKey().length() + value.length())
 				.sum())
 			.sum();
-		if (String.valueOf(request.getContentType()).startsWith(MediaType.MULTIPART_FORM_DATA_VALUE)) {
-			size = Math.max(size,
-					request.getParts().stream().mapToLong(jakarta.servlet.http.Part::getSize).max().orElse(0));
-		}
-		return size > LARGEST_FORM && !request.getRequestURI().equals("/review");
+		return switch (request.getRequestURI()) {
+			case "/review" -> false;
+			// It has the running, the wanted and the edited answers.yaml, and its own
+			// fields.
+			case "/change" -> size > 5 * LARGEST_FORM;
+			default -> size > LARGEST_FORM;
+		};
 	}
 
 	/**

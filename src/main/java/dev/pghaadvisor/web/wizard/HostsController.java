@@ -16,7 +16,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.util.CollectionUtils;
@@ -67,10 +66,14 @@ class HostsController {
 		return this.page.showPreview(withDesign(form), model);
 	}
 
-	/** The file that the preview shows for this form, to copy or to save. */
+	/**
+	 * The file that the preview shows, to copy or to save, or else the form with its
+	 * errors.
+	 */
 	@PostMapping(path = "/hosts/file", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	ResponseEntity<byte[]> previewedFile(@RequestParam MultiValueMap<String, String> form) {
-		return this.page.preview(withDesign(form)).shown().download();
+	Object previewedFile(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletResponse response) {
+		Draft draft = withDesign(form);
+		return hasFiles(draft) ? this.page.preview(draft).shown().download() : this.page.refuse(draft, model, response);
 	}
 
 	private Draft withDesign(MultiValueMap<String, String> form) {

@@ -62,7 +62,7 @@ public class HostsPage {
 	}
 
 	Preview preview(Draft draft) {
-		return Preview.of(draft, this.drafts, this.downloads);
+		return Preview.of(draft, this.drafts);
 	}
 
 	/** Returns whether the user must correct or confirm something in the form. */
@@ -74,12 +74,13 @@ public class HostsPage {
 
 	private String show(Draft draft, boolean submitted, Model model) {
 		AdvicePage.posted(ROUTE, model);
-		this.advice.fill(Resume.at(ROUTE, draft), UnaryOperator.identity(), model);
 		ClusterPlan plan = draft.recommendation().plan();
 		if (plan == null) {
+			this.advice.fill(Resume.at(ROUTE, draft), UnaryOperator.identity(), model);
 			model.addAttribute("problems", FormReader.sentences(draft.errors()));
 			return "advice";
 		}
+		AdvicePage.fillDraft(Resume.at(ROUTE, draft), model);
 		model.addAttribute("form", form(draft, plan, submitted));
 		model.addAttribute("preview", preview(draft));
 		SmallZip small = SmallZip.of(draft.recommendation());

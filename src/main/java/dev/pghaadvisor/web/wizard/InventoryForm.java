@@ -22,6 +22,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.CarriedOver;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.FormField;
@@ -60,6 +61,14 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 			"HARDWARE", "standbyVip", "STANDBY_VIP", "standbyHosts", "STANDBY_LINES", "backupHost(Name|Address)",
 			"BACKUP_HOST", "backupHostSsh.*", "BACKUP_SSH", "s3.*", "S3", "backup(Time|Retention|Link).*", "SCHEDULE",
 			"cluster|database|applicationUser", "NAMES", "interface", "NETWORK");
+
+	private static final Map<String, String> SECTION_BY_FIELD = InventoryFields.ofCluster()
+		.stream()
+		.flatMap((field) -> SECTIONS.keySet()
+			.stream()
+			.filter(field.id()::matches)
+			.map((ids) -> Map.entry(field.id(), SECTIONS.get(ids))))
+		.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 
 	static InventoryForm of(Draft draft, ClusterPlan plan, Predicate<InputError> urgent) {
 		HostSheet sheet = draft.sheet(plan);
@@ -131,7 +140,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 
 	private static boolean isAsked(InventoryField<?> field, ClusterPlan plan, HostSheet sheet) {
 		// The style sheet shows these as the selection changes, which needs no script.
-		if (field.id().matches("(backup|s3).*")
+		if (field.id().startsWith("backup") || field.id().startsWith("s3")
 				|| field == InventoryFields.MONITORING_CIDRS && plan.shape().platform().installed()) {
 			return true;
 		}
@@ -165,12 +174,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 				&& ImportedRole.isAsked(plan.advice().settings())) {
 			return "CLUSTER";
 		}
-		return SECTIONS.entrySet()
-			.stream()
-			.filter((section) -> field.id().matches(section.getKey()))
-			.map(Map.Entry::getValue)
-			.findFirst()
-			.orElse(field.group().name());
+		return SECTION_BY_FIELD.getOrDefault(field.id(), field.group().name());
 	}
 
 	/**
@@ -262,9 +266,22 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		return FOLDED.stream().anyMatch(this::uses);
 	}
 
+	/** The fields with an error, in the order of {@link #inputs()}. */
+	public List<Problem> problems() {
+		return inputs().stream().filter((field) -> !field.error().isEmpty()).map(this::problem).toList();
+	}
+
+	Problem problem(FormField field) {
+		return new Problem(rows().stream()
+			.filter((host) -> field.name().startsWith(host.name() + "."))
+			.map(HostFields::legend)
+			.findFirst()
+			.orElse(Message.NONE), field);
+	}
+
 	/** Number of invalid entries. */
 	public int errors() {
-		return this.general.size() + (int) inputs().stream().filter((field) -> !field.error().isEmpty()).count();
+		return this.general.size() + problems().size();
 	}
 
 }

@@ -7,10 +7,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.forecast.requirement.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.shape.BundleKind;
-import dev.pghaadvisor.web.files.Downloads;
+import dev.pghaadvisor.questionnaire.Typed;
 import dev.pghaadvisor.web.files.FilePreview;
 import dev.pghaadvisor.web.files.Marks;
 import dev.pghaadvisor.web.input.Draft;
@@ -24,8 +25,10 @@ import org.springframework.util.MultiValueMap;
  * What step three shows beside the form, and updates while the user types.
  *
  * @param form the form with all its errors
+ * @param marked the ids of the fields that already show an error, or "all" after a
+ * refusal
  */
-record Preview(InventoryForm form, StandIns standIns, FilePreview shown) {
+record Preview(InventoryForm form, StandIns standIns, FilePreview shown, List<String> marked) {
 
 	/** These fields have common words, such as "all", or don't reach the files. */
 	private static final Pattern UNMARKED = Pattern
@@ -34,12 +37,14 @@ record Preview(InventoryForm form, StandIns standIns, FilePreview shown) {
 	/**
 	 * The script zip's files work without our playbooks, so they are the ones to copy.
 	 */
-	static Preview of(Draft draft, Drafts drafts, Downloads downloads) {
-		StandIns standIns = StandIns.of(draft, drafts);
-		ClusterPlan plan = downloads.inZip(standIns.draft().recommendation(), BundleKind.CONFIGS).plan();
+	static Preview of(Draft draft, Drafts drafts) {
+		InventoryForm form = InventoryForm.withAllErrors(draft);
+		StandIns standIns = StandIns.of(draft, form, drafts);
+		Recommendation completed = standIns.draft().recommendation();
+		ClusterPlan plan = Objects.requireNonNull(completed.plan());
 		MultiValueMap<String, String> typed = draft.table().fields();
-		return new Preview(InventoryForm.withAllErrors(draft), standIns,
-				FilePreview.of(Objects.requireNonNull(plan), chosen(typed, "shownFile"), chosen(typed, "shownHost")));
+		return new Preview(form, standIns, FilePreview.of(SmallZip.isOffered(completed) ? SmallZip.plan(plan) : plan,
+				chosen(typed, "shownFile"), chosen(typed, "shownHost")), Typed.list(chosen(typed, "marked")));
 	}
 
 	/** A button comes after the field with the earlier choice. */
@@ -50,14 +55,15 @@ record Preview(InventoryForm form, StandIns standIns, FilePreview shown) {
 	public Marks marks() {
 		Stream<String> typed = this.form.inputs()
 			.stream()
-			.filter((field) -> !UNMARKED.matcher(field.name()).matches() && !isReplaced(field))
+			.filter((field) -> !field.value().isEmpty() && !UNMARKED.matcher(field.name()).matches()
+					&& !isReplaced(field))
 			.map(FormField::value);
 		Stream<String> examples = this.standIns.replaced().stream().map(StandIns.StandIn::example);
 		return new Marks(values(hasOnlyExamples() ? Stream.empty() : typed), values(examples));
 	}
 
 	private boolean isReplaced(FormField field) {
-		return this.standIns.replaced().stream().anyMatch((one) -> one.field().name().equals(field.name()));
+		return this.standIns.replaced().stream().anyMatch((one) -> one.problem().field().name().equals(field.name()));
 	}
 
 	private static Set<String> values(Stream<String> fields) {
@@ -67,6 +73,37 @@ record Preview(InventoryForm form, StandIns standIns, FilePreview shown) {
 	/** Returns whether the form has errors that no example can stand in for. */
 	public boolean hasOnlyExamples() {
 		return !this.standIns.draft().errors().isEmpty();
+	}
+
+	/** The fields that keep Copy and Download from giving a file. */
+	public List<Problem> open() {
+		if (hasOnlyExamples()) {
+			return this.form.problems();
+		}
+		Marks marks = marks();
+		return this.standIns.replaced()
+			.stream()
+			.map(StandIns.StandIn::problem)
+			.map((problem) -> problem.with(marks.withGaps(problem.field().error())))
+			.toList();
+	}
+
+	/** The errors to show while the user types, when an empty field is none yet. */
+	public List<Problem> problems() {
+		return open().stream()
+			.filter((problem) -> !problem.field().error().isEmpty())
+			.filter((problem) -> !problem.field().required() || !problem.field().value().isBlank()
+					|| this.marked.contains("all") || this.marked.contains(problem.field().id()))
+			.toList();
+	}
+
+	/** The errors that belong to no field. */
+	public List<String> general() {
+		return hasOnlyExamples() ? this.form.general() : List.of();
+	}
+
+	public String html() {
+		return this.shown.html(marks());
 	}
 
 	public List<Requirement> missed() {

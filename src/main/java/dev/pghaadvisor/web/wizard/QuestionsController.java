@@ -3,8 +3,10 @@ package dev.pghaadvisor.web.wizard;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinTask;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -94,7 +96,7 @@ class QuestionsController {
 	private String show(Draft draft, MultiValueMap<String, String> typed, Model model, HttpServletResponse response) {
 		WizardController.remember(response);
 		String step = step(typed);
-		fill(draft, step, model);
+		fill(draft, typed, model);
 		GivenAnswers suggested = draft.suggested();
 		model.addAttribute("step", step);
 		model.addAttribute("typedSize", typed.getFirst(StatedSize.FIELD));
@@ -128,7 +130,7 @@ class QuestionsController {
 		Optional<Draft> before = previous.join();
 		String step = step(typed);
 		// An answer adds no history entry, because Back keeps the newest answers.
-		response.setHeader("HX-Replace-Url", fill(draft, step, model).address());
+		response.setHeader("HX-Replace-Url", fill(draft, typed, model).address());
 		before.flatMap(
 				(then) -> Consequence.between(then.recommendation().evaluation(), draft.recommendation().evaluation()))
 			.ifPresent((consequence) -> model.addAttribute("consequence", consequence));
@@ -150,10 +152,14 @@ class QuestionsController {
 		return Optional.of(this.drafts.withAnswers(GivenAnswers.ofAddress(this.questionnaire, shown), typed));
 	}
 
-	private Resume fill(Draft draft, String step, Model model) {
-		Resume resume = new Resume(ROUTE, link(draft.given(), step, draft.assumptions()), draft);
+	private Resume fill(Draft draft, MultiValueMap<String, String> typed, Model model) {
+		Resume resume = new Resume(ROUTE, link(draft.given(), step(typed), draft.assumptions()), draft);
 		this.page.fill(resume, Recommendation::withoutAlternatives, model);
 		model.addAttribute("assumedGb", draft.recommendation().advice().answers().get(DatabaseSize.CHOICE).gigabytes());
+		String sizeError = GivenAnswers.sizeError(Objects.toString(typed.getFirst(StatedSize.FIELD), ""));
+		model.addAttribute("sizeError", sizeError);
+		model.addAttribute("replaced",
+				draft.given().replaced().stream().filter(Predicate.not(sizeError::equals)).toList());
 		return resume;
 	}
 

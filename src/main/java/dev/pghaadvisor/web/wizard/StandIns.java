@@ -9,7 +9,6 @@ import java.util.stream.IntStream;
 
 import dev.pghaadvisor.plan.network.EtcdEndpoint;
 import dev.pghaadvisor.plan.network.Ipv4Address;
-import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.FormField;
@@ -19,6 +18,7 @@ import org.springframework.util.MultiValueMap;
 
 /**
  * Completes a form with examples, so that the preview keeps the values that are valid.
+ * The preview hides their addresses, and no download has them.
  *
  * @param draft the completed draft. If it still has errors, all its hosts are examples
  * @param replaced the fields that got an example or their default
@@ -34,23 +34,24 @@ record StandIns(Draft draft, List<StandIn> replaced) {
 			EtcdEndpoint.EXAMPLES.stream().map(Object::toString).collect(Collectors.joining(", ")));
 
 	/**
-	 * @param row the host's label, or {@link Message#NONE} for a field of the cluster
 	 * @param example what the files have instead, or empty for the field's default
 	 */
-	record StandIn(Message row, FormField field, String example) {
+	record StandIn(Problem problem, String example) {
 	}
 
-	static StandIns of(Draft typed, Drafts drafts) {
+	static StandIns of(Draft typed, InventoryForm withAllErrors, Drafts drafts) {
 		Draft draft = typed;
 		Map<String, StandIn> replaced = new LinkedHashMap<>();
 		for (int round = 0; round < ROUNDS && !draft.errors().isEmpty(); round++) {
-			InventoryForm form = InventoryForm.withAllErrors(draft);
+			InventoryForm form = (round == 0) ? withAllErrors : InventoryForm.withAllErrors(draft);
 			MultiValueMap<String, String> fields = new LinkedMultiValueMap<>();
 			fields.setAll(draft.fields());
 			for (FormField field : toReplace(form)) {
 				String example = field.required() ? example(field, form, fields) : "";
 				fields.set(field.name(), example);
-				replaced.put(field.name(), new StandIn(row(field, form), field, example));
+				// An example's own error is none of the user's.
+				replaced.merge(field.name(), new StandIn(form.problem(field), example),
+						(first, next) -> new StandIn(first.problem(), example));
 			}
 			Draft completed = drafts.ofForm(fields);
 			if (!completed.recommendation().hasBundle()) {
@@ -63,7 +64,9 @@ record StandIns(Draft draft, List<StandIn> replaced) {
 
 	/** Missing values come first, because they can make a correct one look wrong. */
 	private static List<FormField> toReplace(InventoryForm form) {
-		boolean noHosts = form.sheet().isEmpty();
+		// Example hosts go with any name, but not with the user's own addresses.
+		boolean noHosts = form.sheet().isEmpty()
+				&& form.inputs().stream().anyMatch((field) -> field.required() && !field.value().isBlank());
 		List<FormField> missing = form.inputs()
 			.stream()
 			.filter((field) -> field.required() && field.value().isBlank())
@@ -71,15 +74,6 @@ record StandIns(Draft draft, List<StandIn> replaced) {
 			.toList();
 		return missing.isEmpty() ? form.inputs().stream().filter((field) -> !field.error().isEmpty()).toList()
 				: missing;
-	}
-
-	private static Message row(FormField field, InventoryForm form) {
-		return form.rows()
-			.stream()
-			.filter((host) -> host.fields().contains(field))
-			.map(HostFields::legend)
-			.findFirst()
-			.orElse(Message.NONE);
 	}
 
 	/** A site's hosts and its VIP must share a subnet, so their examples move into it. */

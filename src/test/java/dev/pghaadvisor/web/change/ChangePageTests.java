@@ -1,9 +1,11 @@
 package dev.pghaadvisor.web.change;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Worded;
 import dev.pghaadvisor.web.Forms;
@@ -11,6 +13,7 @@ import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -129,6 +132,66 @@ class ChangePageTests {
 	void anotherLanguageKeepsThePreview() {
 		assertThat(post("do=full")).bodyText()
 			.containsPattern("(?s)formaction=\"/change\".*id=\"hosts\"((?!</form>).)*name=\"wanted\"");
+	}
+
+	@Test
+	void aPreviewKeepsWhatWasTypedForOtherChangesAndAppliesNoneOfIt() {
+		assertThat(post(
+				"do=settings&postgresqlSettings=work_mem = 9MB&name=db4&address=192.0.2.14&monitoringCidrs=10.9.&suggested=replication"))
+			.hasStatusOk()
+			.bodyText()
+			.contains("Change work_mem in main", "value=\"db4\"", "value=\"192.0.2.14\"", "value=\"10.9.\"",
+					"id=\"do-add-host\" open")
+			.containsOnlyOnce("name=\"running\"")
+			.doesNotContain("value=\"replication\" checked");
+	}
+
+	@Test
+	void enterPreviewsAnOnlyChange() {
+		assertThat(post("do=typed&name=db4&address=192.0.2.14")).bodyText()
+			.contains("Add db4 to main")
+			.doesNotContain("name=\"name\" value=");
+		assertThat(post("do=typed&name=db4&monitoringCidrs=10.9.0.0/24")).bodyText()
+			.contains("value=\"db4\"")
+			.doesNotContain("id=\"verdict\"");
+	}
+
+	@Test
+	void aFileAtTheLimitCanBeChangedTwice() {
+		String running = RUNNING + "\n#" + "x".repeat(ClusterRequest.MAX_BYTES - RUNNING.length() - 10);
+		assertThat(upload("/change", running.getBytes(StandardCharsets.UTF_8))).hasStatusOk();
+		assertThat(Forms.post(this.mvc, "/change", "running", running, "wanted", running, "edited", running, "do",
+				"pooler", "pooler", "session"))
+			.hasStatusOk()
+			.bodyText()
+			.contains("Add PgBouncer to main");
+		assertThat(post("do=edit&edited=" + running + "x".repeat(20))).hasStatus(400).bodyText().contains("at most 64");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "/change", "/advice" })
+	void aZipOrALargerFileIsRefusedAtTheField(String route) {
+		byte[] zip = this.mvc.get().uri("/advice/bundle.zip").exchange().getResponse().getContentAsByteArray();
+		assertThat(upload(route, zip)).hasStatus4xxClientError()
+			.bodyText()
+			.containsSubsequence("id=\"file\"", "aria-invalid", "Unpack the zip");
+		assertThat(upload(route, "#".repeat(70_000).getBytes(StandardCharsets.UTF_8))).hasStatus(413)
+			.bodyText()
+			.containsSubsequence("id=\"file\"", "larger than 64");
+		assertThat(this.mvc.post()
+			.uri("/review")
+			.multipart()
+			.file("files", zip)
+			.with(SecurityMockMvcRequestPostProcessors.csrf())).hasStatus(400).bodyText().contains("Unpack it first");
+	}
+
+	private MvcTestResult upload(String route, byte[] file) {
+		return this.mvc.post()
+			.uri(route)
+			.multipart()
+			.file("file", file)
+			.with(SecurityMockMvcRequestPostProcessors.csrf())
+			.exchange();
 	}
 
 	@Test

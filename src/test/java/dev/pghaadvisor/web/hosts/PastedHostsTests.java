@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.shape.Role;
@@ -184,6 +186,33 @@ class PastedHostsTests {
 			.withMessageContaining("20000 characters");
 		assertThatIllegalArgumentException().isThrownBy(() -> PastedHosts.read("[db]\ndb[1:999]-[1:999]"))
 			.withMessageContaining("50 hosts");
+	}
+
+	@Test
+	void aQuotedCellCanHaveSeparatorsQuotesAndLineBreaks() {
+		PastedHosts pasted = PastedHosts
+			.read("Name,Note,IP,Role\na,\"19\"\", left\",10.0.0.1,\"postgres\netcd\"\nb,,10.0.0.2,haproxy\nthe end");
+		assertThat(pasted.hosts()).map(PastedHost::roles)
+			.containsExactly(Set.of(Role.POSTGRESQL, Role.ETCD), Set.of(Role.HAPROXY));
+		assertThat(pasted.skipped()).anyMatch((note) -> note.startsWith("Line 5"));
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> PastedHosts.read("Name,IP\na,10.0.0.1\n\"b,10.0.0.2\nc,10.0.0.3"))
+			.withMessageContaining("Line 3");
+	}
+
+	@Test
+	void yamlAliasesApplyButCannotInflateTheText() {
+		assertThat(PastedHosts
+			.read("db:\n  hosts:\n    a: &ssh {ansible_user: x, ip: 10.0.0.1}\n    b: {<<: *ssh, ip: 10.0.0.2}")
+			.hosts()).map((host) -> host.fields().get("sshUser") + "@" + host.fields().get("address"))
+			.containsExactly("x@10.0.0.1", "x@10.0.0.2");
+		String wide = "hosts:\n  a: &a [" + "1,".repeat(4000) + "1]\n  b: [" + "*a,".repeat(3000) + "1]";
+		String deep = "hosts:\n  a0: &a0 [1]\n" + IntStream.range(1, 15)
+			.mapToObj((level) -> "  a" + level + ": &a" + level + " [" + ("*a" + (level - 1) + ",").repeat(9) + "1]\n")
+			.collect(Collectors.joining());
+		for (String text : List.of(wide, deep)) {
+			assertThatIllegalArgumentException().isThrownBy(() -> PastedHosts.read(text)).withMessageContaining("YAML");
+		}
 	}
 
 	@Test

@@ -33,6 +33,28 @@ class AssumptionFormTests {
 	}
 
 	@Test
+	void aTypedDefaultStaysWhileOtherFieldsStayEmpty() {
+		AssumptionForm form = of(Map.of("assume-crash", "2"));
+		assertThat(form.carried()).containsExactly(Map.entry("assume-crash", "2"));
+		assertThat(form.typed().perYear()).containsExactly(Map.entry(Event.CRASH, 2.0));
+		assertThat(form.groups()).flatMap(AssumptionForm.Group::fields)
+			.map(FormField::value)
+			.filteredOn((value) -> !value.isEmpty())
+			.containsExactly("2");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "1,440", "1.440", "10,000", "01,125" })
+	void aNumberThatCouldBeThousandsIsAskedFor(String typed) {
+		AssumptionForm form = of(Map.of("assume-mistake-minutes", typed));
+		assertThat(form.typed()).isEqualTo(TypedAssumptions.NONE);
+		assertThat(form.wrong()).singleElement().satisfies((field) -> {
+			assertThat(field.value()).isEqualTo(typed);
+			assertThat(field.error()).contains("thousands separator");
+		});
+	}
+
+	@Test
 	void customValuesAreUsedAndStayInTheLink() {
 		AssumptionForm form = of(Map.of("assume-crash", "0.5", "assume-mistake-minutes", "240"));
 		assertThat(form.typed().perYear().get(Event.CRASH)).isEqualTo(0.5);
@@ -43,8 +65,8 @@ class AssumptionFormTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "2", "2.0", "''", "' '" })
-	void defaultsAreDroppedFromTheLink(String typed) {
+	@CsvSource({ "''", "' '" })
+	void emptyFieldsAreDroppedFromTheLink(String typed) {
 		AssumptionForm form = of(Map.of("assume-crash", typed));
 		assertThat(form.carried()).isEmpty();
 		assertThat(form.canonical()).isFalse();

@@ -88,11 +88,17 @@ class ErrorPagesTests {
 	}
 
 	@Test
-	void reportsAnOversizedUpload() throws IOException {
+	void aRefusalNamesTheLimitThatWasPassed() throws IOException {
 		String body = "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"b.zip\"\r\n\r\n"
-				+ "a".repeat(70_000) + "\r\n--x--\r\n";
+				+ "a".repeat(2_300_000) + "\r\n--x--\r\n";
 		assertThat(post("/advice", "multipart/form-data; boundary=x", body, "127.0.0.5")).startsWith("HTTP/1.1 413")
-			.contains("Request too large", "answers.yaml", "href=\"/change\">Choose another file");
+			.contains("Request too large", "answers.yaml", "href=\"/change\">Choose another file")
+			.doesNotContain("A review takes", "20,000");
+		assertThat(
+				post("/advice/hosts", "application/x-www-form-urlencoded", "pgHba=" + "a".repeat(70_000), "127.0.0.5"))
+			.startsWith("HTTP/1.1 413")
+			.contains("20,000 characters", "64")
+			.doesNotContain("A review takes", "answers.yaml");
 	}
 
 	@Test

@@ -116,11 +116,25 @@ class AdvicePageTests {
 	}
 
 	@Test
-	void omitsDefaultAssumptionsFromTheUrl() {
+	void keepsEachTypedAssumptionInTheUrl() {
 		assertThat(this.mvc.get()
-			.uri("/advice?criticality=lab&assume-crash=2&assume-mistake=&assume-disk-full=4.0&assume-way-in=0.02"))
+			.uri("/advice?criticality=lab&assume-crash=2&assume-mistake=&assume-disk-full=4.0&assume-way-in=0,02"))
 			.redirectedUrl()
-			.isEqualTo("/advice?criticality=lab&assume-disk-full=4");
+			.isEqualTo("/advice?criticality=lab&assume-crash=2&assume-way-in=0.02&assume-disk-full=4");
+	}
+
+	@Test
+	void aTypedAssumptionOutlastsAnswersThatMakeItTheDefault() {
+		for (String team : List.of("generalist", "dba-on-call")) {
+			assertThat(this.mvc.get().uri("/advisor?team={team}&assume-disk-full-minutes=60", team)).bodyText()
+				.contains("name=\"assume-disk-full-minutes\" value=\"60\"");
+		}
+	}
+
+	@Test
+	void aGermanFieldHasADecimalCommaLikeItsHint() {
+		assertThat(this.mvc.get().uri("/advice?assume-crash=0.05").header("Accept-Language", "de")).bodyText()
+			.containsPattern("id=\"assume-crash\"[^>]* value=\"0,05\"");
 	}
 
 	@ParameterizedTest

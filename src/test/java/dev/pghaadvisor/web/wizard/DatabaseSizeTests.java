@@ -79,9 +79,10 @@ class DatabaseSizeTests {
 	}
 
 	@Test
-	void aWrongSizeStaysInItsFieldAndTheNoticeSaysWhatToEnter() {
+	void aWrongSizeStaysInItsFieldWithItsError() {
 		assertThat(this.mvc.get().uri("/advisor?databaseSizeGb=huge")).bodyText()
-			.contains("value=\"huge\"", "is not a number", said("size.ignored"));
+			.containsSubsequence("value=\"huge\" aria-invalid", "is not a number", said("size.ignored"), "</fieldset>")
+			.containsOnlyOnce("is not a number");
 	}
 
 	@ParameterizedTest

@@ -153,7 +153,9 @@ class HostTableTests {
 			.params(form);
 
 		for (String step : List.of("/advisor", "/advice", "/advice/hosts")) {
-			assertThat(post.get().uri(step)).bodyText().as(step).contains("4 hosts", ">vm4<");
+			assertThat(post.get().uri(step)).bodyText()
+				.as(step)
+				.contains(step.endsWith("hosts") ? ">Database 4<" : "4 hosts", ">vm4<");
 		}
 		MvcTestResult update = post.get()
 			.uri("/advisor")
@@ -173,6 +175,26 @@ class HostTableTests {
 
 		assertThat(page).hasStatus(400).bodyText().contains("several addresses: 10.8.0.1, 10.9.0.1");
 		assertThat(fields(page)).containsEntry("hosts[0].address", "").containsEntry("hosts[2].address", "10.8.0.3");
+	}
+
+	@Test
+	void aRowWithUnclearWordsHasNoRoleUntilTheUserSetsOne() throws IOException {
+		MvcTestResult page = paste("a 10.8.0.1\nb 10.8.0.2\nc 10.8.0.3\nd 10.8.0.4 Icinga", "backups", "host");
+		assertThat(page).hasStatus(400).bodyText().contains("“d Icinga” leaves open what this host runs");
+		Map<String, String> rows = fields(page);
+		assertThat(rows).containsEntry("hosts[3].name", "d")
+			.containsEntry("hosts[2].roles", "postgresql, etcd")
+			.doesNotContainKey("hosts[3].roles");
+		assertThat(submit(rows)).hasStatus(400).bodyText().contains("Select a role");
+	}
+
+	@Test
+	void aListThatIsTooLongStaysInItsBoxWithTheLimit() {
+		String text = "a 10.8.0.1\n".repeat(18_000);
+		assertThat(paste(text)).hasStatus(400)
+			.bodyText()
+			.contains(text)
+			.containsPattern("hostList-error[^/]*20000 characters");
 	}
 
 	@Test

@@ -1,6 +1,10 @@
 package dev.pghaadvisor.web.wizard;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -45,13 +49,14 @@ class PreviewTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			vip=10.20.0.50 | #hosts-2-address | <i class="example">10.20.0.13</i>
-			hosts[0].address=10.20.0.11&hosts[1].address=10.20. | #hosts-1-address | <i class="example">10.20.0.12</i>
-			hosts[0].address=10.20.0.11&applicationCidrs=10.30 | #applicationCidrs | <i class="typed">10.20.0.11</i>
-			hosts[0].address=10.20.0.11&cluster=<b>x | #cluster | &quot;main&quot;
-			""")
-	void aMissingOrInvalidFieldIsNamedAndGetsAnExample(String typed, String field, String text) throws IOException {
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					vip=10.20.0.50 | #hosts-2-address | <i class="example">ADDRESS_MISSING</i>
+					hosts[0].address=10.20.0.11&hosts[1].address=10.20. | #hosts-1-address | <i class="example">ADDRESS_MISSING</i>
+					hosts[0].address=10.20.0.11&applicationCidrs=10.30 | #applicationCidrs | <i class="typed">10.20.0.11</i>
+					hosts[0].address=10.20.0.11&cluster=<b>x | #cluster | &quot;main&quot;
+					""")
+	void aMissingOrInvalidFieldIsNamed(String typed, String field, String text) throws IOException {
 		assertThat(post("/hosts/drawing", "criticality=lab", typed)).bodyText()
 			.containsSubsequence("id=\"stand-ins\"", "href=\"" + field + "\"", "id=\"file-text\"", text)
 			.doesNotContain("<b>x");
@@ -64,6 +69,52 @@ class PreviewTests {
 			.bodyText()
 			.contains("<i class=\"typed\">10.20.0.1</i>/32", "<i class=\"typed\">post</i> app")
 			.doesNotContain("10.20.0.1</i>1", "post</i>gres", "\"typed\">postgresql<", "\"typed\">10<");
+	}
+
+	@Test
+	void noFileAndNoPreviewHasAnAddressThatWeInvented() throws IOException {
+		Random random = new Random(160);
+		List<String> answers = List.of("criticality=lab", "criticality=business", "hosts=two", "network=aws",
+				"sites=two&second-site=three", "backups=s3");
+		List<String> files = List.of("/etc/patroni/config.yml", "/etc/keepalived/keepalived.conf",
+				"/etc/pg-ha/firewall.nft");
+		int downloads = 0;
+		for (int round = 0; round < 40; round++) {
+			List<String> typed = new ArrayList<>(List.of("shownFile=" + files.get(random.nextInt(files.size()))));
+			for (String field : (THREE_HOSTS + "&vip=10.20.0.50&backupHostAddress=10.20.0.41").split("&")) {
+				int dice = (round % 10 == 0) ? 9 : random.nextInt(10);
+				typed.addAll(Stream.of(field.replace(".20.", (dice == 2) ? ".30." : ".20.") + ((dice == 3) ? "x" : ""))
+					.filter((one) -> dice > 1)
+					.toList());
+			}
+			String form = String.join("&", typed);
+			String asked = answers.get(round % answers.size());
+			Pattern address = Pattern.compile("10[.][23]0[.]0[.][1-9]\\d*");
+			assertThat(address.matcher(post("/hosts/drawing", asked, form).getResponse().getContentAsString())
+				.results()
+				.map(MatchResult::group)).as(asked + " " + form).allMatch(form::contains);
+			MvcTestResult file = post("/hosts/file", asked, form);
+			if (file.getResponse().getStatus() == 200 && file.getResponse().getContentType().startsWith("text/plain")) {
+				downloads++;
+				assertThat(file).bodyText()
+					.as(asked + " " + form)
+					.doesNotContain("192.0.2.", "198.51.100.", "ADDRESS_MISSING");
+				assertThat(address.matcher(file.getResponse().getContentAsString()).results().map(MatchResult::group))
+					.allMatch(form::contains);
+			}
+			else {
+				assertThat(file).bodyText().as(asked + " " + form).containsPattern("id=\"(summary|understood)\"");
+			}
+		}
+		assertThat(downloads).isPositive();
+	}
+
+	@Test
+	void theSecondServersFilesAreThereToo() throws IOException {
+		assertThat(post("/hosts/file", "hosts=two&criticality=lab",
+				"hosts[0].address=10.20.0.11&standby[0].address=10.20.0.12&shownHost=1"))
+			.bodyText()
+			.contains("name: \"pg1-b\"", "10.20.0.12");
 	}
 
 	@Test

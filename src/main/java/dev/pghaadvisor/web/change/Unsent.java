@@ -1,0 +1,72 @@
+package dev.pghaadvisor.web.change;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.request.Printable;
+
+import org.springframework.util.MultiValueMap;
+
+/**
+ * What the user has entered for changes that aren't previewed yet. All changes share one
+ * form, so that previewing one loses nothing of the others.
+ *
+ * @param values the fields by name, without texts that the user left as they were
+ * @param declined the suggestions that the user has unticked
+ */
+record Unsent(Map<String, String> values, List<String> declined) {
+
+	static final Unsent NOTHING = new Unsent(Map.of(), List.of());
+
+	private static final List<String> CHOICES = List.of("host", "backups", "pooler");
+
+	Unsent {
+		values = Collections.unmodifiableMap(new HashMap<>(values));
+		declined = List.copyOf(declined);
+	}
+
+	/**
+	 * @param shown the change that the submitted page showed
+	 */
+	static Unsent of(MultiValueMap<String, String> form, PendingChange shown) {
+		Map<String, String> filled = Map.of("postgresqlSettings", shown.ownSettings(), "edited", shown.wantedText());
+		Map<String, String> values = new HashMap<>(form.toSingleValueMap());
+		values.keySet()
+			.removeIf((name) -> !CHOICES.contains(name)
+					&& Stream.of(Action.values()).noneMatch((action) -> action.texts().contains(name)));
+		values.replaceAll((name, value) -> Printable.seen(value).replace("\r\n", "\n"));
+		values.entrySet()
+			.removeIf((field) -> field.getValue().strip().equals(filled.getOrDefault(field.getKey(), "").strip()));
+		List<String> declined = new ArrayList<>(form.getOrDefault("suggested", List.of()));
+		declined.removeAll(form.getOrDefault("take", List.of()));
+		return new Unsent(values, declined);
+	}
+
+	Unsent without(Action previewed) {
+		Map<String, String> rest = new HashMap<>(this.values);
+		previewed.texts().forEach(rest::remove);
+		return new Unsent(rest, this.declined);
+	}
+
+	/** The ids of the changes that have typed text. */
+	public List<String> begun() {
+		return Stream.of(Action.values())
+			.filter((action) -> action.texts().stream().anyMatch(this.values::containsKey))
+			.map(Action::id)
+			.toList();
+	}
+
+	/**
+	 * Enter in a field presses no change's button, so it only previews an only change.
+	 */
+	Optional<Action> action(String button) {
+		return Named.find(Action.class, (button.equals("typed") && begun().size() == 1) ? begun().get(0) : button);
+	}
+
+}

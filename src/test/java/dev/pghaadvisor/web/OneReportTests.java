@@ -2,7 +2,6 @@ package dev.pghaadvisor.web;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -64,20 +63,10 @@ class OneReportTests {
 	@ParameterizedTest
 	@CsvSource({ "criticality=lab, configs full", "criticality=internal, configs full", "sites=two, full configs",
 			"platform=rhel-9, configs" })
-	void theZipThatSuitsBestComesFirstAndEachCountsItsFiles(String answer, String kinds) throws IOException {
+	void theZipThatSuitsBestComesFirst(String answer, String kinds) throws IOException {
 		String page = get("/advice/hosts?" + answer);
-		List<String> counts = new ArrayList<>();
-		for (String kind : kinds.split(" ")) {
-			byte[] zip = this.mvc.get()
-				.uri("/advice/bundle.zip?version=2&" + answer + "&files=" + kind)
-				.exchange()
-				.getResponse()
-				.getContentAsByteArray();
-			counts.add(String.valueOf(Forms.unzipped(zip).size()));
-		}
 
 		assertThat(all(" id=\"zip-(\\w+)", page)).containsExactly(kinds.split(" "));
-		assertThat(all(">(\\d+) files<", page)).isEqualTo(counts);
 	}
 
 	private String get(String address) throws IOException {

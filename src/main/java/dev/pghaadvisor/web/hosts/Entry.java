@@ -52,14 +52,14 @@ record Entry(String label, Map<String, Set<String>> values, Set<String> groups) 
 		return names.stream().filter(Addresses::isName).findFirst().orElse("");
 	}
 
-	/** Returns whether a word is the host's name, with or without a domain. */
-	boolean isCalled(String word) {
-		return word.replaceFirst("[.].*", "").equalsIgnoreCase(name().replaceFirst("[.].*", ""));
+	/** Returns whether two names only differ in their domain. */
+	static boolean isSame(String name, String other) {
+		return name.replaceFirst("[.].*", "").equalsIgnoreCase(other.replaceFirst("[.].*", ""));
 	}
 
-	boolean isNamedIn(String column) {
+	boolean isNamedIn(String column, String name) {
 		return NAMES.stream().anyMatch((one) -> one.matcher(column).matches())
-				&& under(column).noneMatch((value) -> Addresses.isName(value) && !isCalled(value));
+				&& under(column).noneMatch((value) -> Addresses.isName(value) && !isSame(value, name));
 	}
 
 }

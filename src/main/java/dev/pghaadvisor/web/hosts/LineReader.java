@@ -174,7 +174,7 @@ final class LineReader {
 				// In /etc/hosts, the words after the address are more names.
 				boolean alias = Addresses.isAddress(first) && Addresses.isName(word)
 						&& (this.hostsFile || word.matches(".*[0-9.].*"));
-				entry.put((alias && !entry.isCalled(word)) ? "aliases" : "", word);
+				entry.put((alias && !Entry.isSame(word, label)) ? "aliases" : "", word);
 			}
 		}
 	}

@@ -17,8 +17,7 @@ import dev.pghaadvisor.request.Printable;
  */
 record Mentions(Entry entry, String name, String text, List<String> groups, List<String> parents) {
 
-	static final Pattern ROLE = Pattern.compile("(?!(instance|machine|server|vm|os|disk)_type)(.*_)?"
-			+ "(roles?|rollen?|type|typ|function|funktion|purpose|services?|groups?|tags?|labels?)");
+	static final Pattern ROLE = Pattern.compile("(.*_)?(roles?|rollen?|function|funktion|purpose|services?|groups?|tags?|labels?)|(node_|host_|db_)?type?");
 
 	private static final Pattern TICK = Pattern.compile("(?i)x|yes|y|ja|true|1|[\\u2713\\u2714\\u2705]");
 
@@ -39,7 +38,7 @@ record Mentions(Entry entry, String name, String text, List<String> groups, List
 	private static String words(Entry entry) {
 		String name = entry.name();
 		String rest = entry.under("")
-			.filter((word) -> Addresses.isName(word) && !entry.isCalled(word))
+			.filter((word) -> Addresses.isName(word) && !Entry.isSame(word, name))
 			// A label such as "rack7" or "16GB" is no word.
 			.filter((word) -> !word.matches(".*[0-9].*") || new Purpose(Word.in(word)).decides())
 			.collect(Collectors.joining(" "));

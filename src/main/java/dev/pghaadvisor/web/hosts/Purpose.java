@@ -99,7 +99,7 @@ record Purpose(Set<Word> words) {
 				// "PostgreSQL backup" can be a replica or a repository.
 				|| database && has(Word.PROXY, Word.WITNESS, Word.BACKUP)
 				// "Primary, etcd" can be a database host too.
-				|| !database && (has(Word.ETCD) && has(Word.RANK) || decides() && has(Word.REPLICA))
+				|| !database && (has(Word.ETCD, Word.WITNESS) && has(Word.RANK) || decides() && has(Word.REPLICA))
 				|| has(Word.BACKUP) && (has(Word.ETCD, Word.WITNESS) || !decides() && has(Word.RANK, Word.REPLICA))
 				|| roles().containsAll(Set.of(Role.HAPROXY, Role.PGBACKREST));
 		return conflict && !isUnrelated();

@@ -25,7 +25,7 @@ enum Word {
 	WITNESS("witness witnesses arbiter quorum tiebreaker"),
 
 	// These only qualify a program or a job, if there is one.
-	BACKUP("backup repo repository barman sicherung"), REPLICA("replica replikat leader follower"),
+	BACKUP("backup repo repository barman sicherung"), REPLICA("replica replikat leader follower quorumstandby"),
 	RANK("primary primaries secondary secondaries master slave standby"),
 
 	// These programs run beside another one.
@@ -40,7 +40,8 @@ enum Word {
 			+ "nagios bastion jump jumpbox dns ntp mail smtp git gitlab nfs vpn router firewall"),
 	NEGATION("no not non without ohne kein keine"), STAGE("prod production staging stage test dev qa uat"),
 	FILLER("node host server vm machine instance member knoten cluster all and und with mit only ip address private "
-			+ "public sync async synchronous asynchronous hot read active passive running streaming true false"),
+			+ "public sync async synchronous asynchronous hot read active passive running streaming true false "
++ "nofailover noloadbalance nosync clonefrom"),
 	UNKNOWN("");
 
 	/** The longest spelling has three parts: "pg back rest". */

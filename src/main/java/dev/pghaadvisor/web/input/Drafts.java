@@ -1,5 +1,6 @@
 package dev.pghaadvisor.web.input;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +49,7 @@ public class Drafts {
 	/** Each update of step three needs the same example clusters as the one before. */
 	private final Cache<List<Object>, Recommendation> examples = Caffeine.newBuilder()
 		.maximumSize(100)
+.expireAfterAccess(Duration.ofMinutes(10))
 		.softValues()
 		.build();
 

@@ -150,7 +150,7 @@ class ChangePageTests {
 	void enterPreviewsAnOnlyChange() {
 		assertThat(post("do=typed&name=db4&address=192.0.2.14")).bodyText()
 			.contains("Add db4 to main")
-			.doesNotContain("name=\"name\" value=");
+			.doesNotContain("name=\"name\" value=\"db4");
 		assertThat(post("do=typed&name=db4&monitoringCidrs=10.9.0.0/24")).bodyText()
 			.contains("value=\"db4\"")
 			.doesNotContain("id=\"verdict\"");

@@ -108,6 +108,7 @@ class WordsTests {
 			x 10.4.0.21 backup > x > pgbackrest
 			pg-backup1 10.4.0.21 > pg-backup1 > pgbackrest
 			x 10.4.0.21 MySQL primary > x > -
+			x 10.4.0.21 Quorum Standby > x > postgresql
 			db4 10.4.0.21 backup > db4 > ?
 			x 10.4.0.21 PostgreSQL backup > x > ?
 			x 10.4.0.21 Keepalived master > x > ?

@@ -71,11 +71,11 @@ class HostsIT extends BrowserTest {
 		assertThat(page.locator("#reassign")).hasCount(0);
 
 		page = withThreeHosts(desktop().setJavaScriptEnabled(script));
-unfold(page, "#paste");
+		unfold(page, "#paste");
 		page.fill("#hostList", "a 10.20.0.21 postgres etcd\nb 10.20.0.22 postgres etcd\nc 10.20.0.23 witness");
-page.click("#showHosts");
-page.locator("#understood").waitFor();
-answer(page, "read-scaling-now");
+		page.click("#showHosts");
+		page.locator("#understood").waitFor();
+		answer(page, "read-scaling-now");
 		assertThat(page.locator("#ruled-out")).containsText("We recommend the full design");
 		assertThat(page.locator("#tab-HAProxy")).hasCount(0);
 		picture(page, "hosts-ruled-out");

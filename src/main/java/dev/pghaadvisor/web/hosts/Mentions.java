@@ -17,7 +17,8 @@ import dev.pghaadvisor.request.Printable;
  */
 record Mentions(Entry entry, String name, String text, List<String> groups, List<String> parents) {
 
-	static final Pattern ROLE = Pattern.compile("(.*_)?(roles?|rollen?|function|funktion|purpose|services?|groups?|tags?|labels?)|(node_|host_|db_)?type?");
+	static final Pattern ROLE = Pattern.compile(
+			"(.*_)?(roles?|rollen?|function|funktion|purpose|services?|groups?|tags?|labels?)|(node_|host_|db_)?type?");
 
 	private static final Pattern TICK = Pattern.compile("(?i)x|yes|y|ja|true|1|[\\u2713\\u2714\\u2705]");
 

@@ -130,7 +130,8 @@ final class Selection {
 			if (Addresses.isAddress(word) && word.contains("@")) {
 				fields.put("sshUser", word.substring(0, word.indexOf('@')));
 			}
-			else if (purpose.words().isEmpty() && !Addresses.resemblesAddress(word) && !Entry.isSame(word, host.name())) {
+			else if (purpose.words().isEmpty() && !Addresses.resemblesAddress(word)
+					&& !Entry.isSame(word, host.name())) {
 				this.listing.note("\"%s\" has more words that aren't used.", Printable.of(host.name()));
 			}
 		}
@@ -172,8 +173,12 @@ final class Selection {
 	private void noteUnused() {
 		Set<String> names = this.listing.groupVariableNames();
 		for (Mentions one : this.all) {
-			names.addAll(
-					one.entry().values().keySet().stream().filter((column) -> !one.entry().isNamedIn(column, one.name())).toList());
+			names.addAll(one.entry()
+				.values()
+				.keySet()
+				.stream()
+				.filter((column) -> !one.entry().isNamedIn(column, one.name()))
+				.toList());
 		}
 		names.removeIf(USED.asMatchPredicate());
 		if (!names.isEmpty()) {

@@ -41,7 +41,7 @@ enum Word {
 	NEGATION("no not non without ohne kein keine"), STAGE("prod production staging stage test dev qa uat"),
 	FILLER("node host server vm machine instance member knoten cluster all and und with mit only ip address private "
 			+ "public sync async synchronous asynchronous hot read active passive running streaming true false "
-+ "nofailover noloadbalance nosync clonefrom"),
+			+ "nofailover noloadbalance nosync clonefrom"),
 	UNKNOWN("");
 
 	/** The longest spelling has three parts: "pg back rest". */

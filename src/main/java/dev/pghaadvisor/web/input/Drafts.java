@@ -49,7 +49,7 @@ public class Drafts {
 	/** Each update of step three needs the same example clusters as the one before. */
 	private final Cache<List<Object>, Recommendation> examples = Caffeine.newBuilder()
 		.maximumSize(100)
-.expireAfterAccess(Duration.ofMinutes(10))
+		.expireAfterAccess(Duration.ofMinutes(10))
 		.softValues()
 		.build();
 

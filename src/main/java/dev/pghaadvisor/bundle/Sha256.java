@@ -1,8 +1,6 @@
 package dev.pghaadvisor.bundle;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /** Computes checksums in the format that {@code sha256sum} prints. */
 public final class Sha256 {
@@ -11,12 +9,7 @@ public final class Sha256 {
 	}
 
 	public static String hex(byte[] bytes) {
-		try {
-			return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("Every Java platform has SHA-256", ex);
-		}
+		return DigestUtils.sha256Hex(bytes);
 	}
 
 }

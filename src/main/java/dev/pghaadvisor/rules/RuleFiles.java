@@ -7,11 +7,8 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -19,6 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.yaml.Nearest;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * The contents of the rule files, by file name.
@@ -147,19 +145,11 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 
 	/** The first 64 bits of a SHA-256 hash of the rule files' names and contents. */
 	String version() {
-		try {
-			MessageDigest digest = MessageDigest.getInstance("SHA-256");
-			SortedMap<String, String> deciding = new TreeMap<>(this.texts);
-			deciding.remove(SITUATIONS);
-			deciding.forEach((name, text) -> {
-				digest.update((name + "\0" + text.length() + "\0").getBytes(StandardCharsets.UTF_8));
-				digest.update(text.getBytes(StandardCharsets.UTF_8));
-			});
-			return HexFormat.of().formatHex(digest.digest(), 0, 8);
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException(ex);
-		}
+		SortedMap<String, String> deciding = new TreeMap<>(this.texts);
+		deciding.remove(SITUATIONS);
+		StringBuilder all = new StringBuilder();
+		deciding.forEach((name, text) -> all.append(name + "\0" + text.length() + "\0").append(text));
+		return DigestUtils.sha256Hex(all.toString()).substring(0, 16);
 	}
 
 }

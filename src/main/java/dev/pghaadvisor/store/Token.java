@@ -2,11 +2,11 @@ package dev.pghaadvisor.store;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.regex.Pattern;
+
+import dev.pghaadvisor.bundle.Sha256;
 
 /**
  * Generates and compares the secrets in links. Each secret is 128 random bits, encoded as
@@ -35,12 +35,7 @@ final class Token {
 
 	/** SHA-256 in hex, for zip checksums and for storing deletion tokens. */
 	static String sha256(byte[] bytes) {
-		try {
-			return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("Every JVM must support SHA-256", ex);
-		}
+		return Sha256.hex(bytes);
 	}
 
 	static String sha256(String token) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.request.Printable;
 
@@ -23,16 +24,15 @@ record Mentions(Entry entry, String name, String text, List<String> groups, List
 	private static final Pattern TICK = Pattern.compile("(?i)x|yes|y|ja|true|1|[\\u2713\\u2714\\u2705]");
 
 	static Mentions of(Entry entry, Listing listing) {
-		List<String> texts = new ArrayList<>(List.of(words(entry)));
-		entry.where(ROLE.asMatchPredicate()).forEach(texts::add);
-		texts.remove("");
+		Stream<String> texts = Stream.concat(Stream.of(words(entry)), entry.where(ROLE.asMatchPredicate()));
+		String text = texts.filter((one) -> !one.isEmpty()).collect(Collectors.joining(", "));
 		List<String> groups = new ArrayList<>(entry.groups());
 		for (String column : entry.label().isEmpty() ? entry.values().keySet() : Set.<String>of()) {
 			if (entry.under(column).anyMatch(TICK.asMatchPredicate()) && Purpose.ofName(column).decides()) {
 				groups.add(column);
 			}
 		}
-		return new Mentions(entry, entry.name(), String.join(", ", texts), groups, listing.ancestry(entry));
+		return new Mentions(entry, entry.name(), text, groups, listing.ancestry(entry));
 	}
 
 	/** What looks like a name can be the start of a phrase, as in "Virtual IP". */
@@ -98,9 +98,8 @@ record Mentions(Entry entry, String name, String text, List<String> groups, List
 
 	/** The words to quote when asking about the host. */
 	String quoted() {
-		String all = (this.text.startsWith(this.name) ? "" : this.name) + " " + this.text + " "
-				+ String.join(", ", this.groups);
-		return Printable.of(all.isBlank() ? "?" : all.strip().replace("  ", " "));
+		String words = (this.text.startsWith(this.name) ? this.text : this.name + " " + this.text).strip();
+		return Printable.of((words + " " + String.join(", ", this.groups)).strip().replaceFirst("^$", "?"));
 	}
 
 }

@@ -86,8 +86,9 @@ final class Selection {
 	/** The rest of the text decides about a host that has no role of its own. */
 	private Purpose purpose(Mentions host) {
 		Purpose purpose = host.purpose();
+		Purpose alone = (purpose.roles().isEmpty() && !purpose.isUnrelated()) ? Purpose.UNCLEAR : purpose;
 		if (purpose.isUnclear() || purpose.has(Word.VIP) || host.isStated()) {
-			return (purpose.roles().isEmpty() && !purpose.isUnrelated()) ? Purpose.UNCLEAR : purpose;
+			return alone;
 		}
 		if (!this.databasesStated) {
 			// A name such as db1 says nothing that its position doesn't.
@@ -100,10 +101,8 @@ final class Selection {
 			return Purpose.of(Word.HAPROXY);
 		}
 		// A company's inventory has many groups that are no part of the cluster.
-		if (!host.groups().isEmpty() && (purpose.roles().isEmpty() || purpose.isDatabase())) {
-			return Purpose.of(Word.OTHER_JOB);
-		}
-		return (purpose.roles().isEmpty() && !purpose.isUnrelated()) ? Purpose.UNCLEAR : purpose;
+		boolean elsewhere = !host.groups().isEmpty() && (purpose.roles().isEmpty() || purpose.isDatabase());
+		return elsewhere ? Purpose.of(Word.OTHER_JOB) : alone;
 	}
 
 	private static List<PastedHost> completed(List<PastedHost> hosts) {

@@ -44,9 +44,6 @@ enum Word {
 			+ "nofailover noloadbalance nosync clonefrom"),
 	UNKNOWN("");
 
-	/** The longest spelling has three parts: "pg back rest". */
-	private static final int MOST_PARTS = 3;
-
 	private static final Pattern PART = Pattern.compile("k[38]s|\\p{L}+");
 
 	private static final Map<String, Word> TABLE = Stream.of(values())
@@ -66,7 +63,8 @@ enum Word {
 			List<String> parts = PART.matcher(item).results().map(MatchResult::group).toList();
 			int next = 0;
 			while (next < parts.size()) {
-				next += take(parts.subList(next, Math.min(parts.size(), next + MOST_PARTS)), words);
+				// The longest spelling has three parts: "pg back rest".
+				next += take(parts.subList(next, Math.min(parts.size(), next + 3)), words);
 			}
 		}
 		words.remove(FILLER);

@@ -47,17 +47,17 @@
   derive:
     from: criticality
     note: from your limit for data loss, what an outage costs, your hosts and your platform
-    options: { business: strict, revenue: strict, mission-critical: strict }
+    options: { internal: strict, business: strict, revenue: strict, mission-critical: strict }
     # Quorum commit needs Patroni 4, and strict mode a spare replica.
     # With zero loss, commits wait in any case, and the question above decides on strict mode.
     cases:
       - { when: { rpo: [minutes] }, then: by-need }
       - { when: { hosts: [one] }, then: by-need }
       - { when: { hosts: [two], etcd: [none] }, then: by-need }
-      - { when: { criticality: [business, revenue, mission-critical], rpo: [seconds], platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }, then: sync }
-      - { when: { criticality: [business, revenue, mission-critical], rpo: [seconds], hosts: [two, two-and-witness] }, then: sync }
-      - { when: { criticality: [business, revenue, mission-critical], rpo: [seconds], hosts: [three], sites: [two-and-witness] }, then: sync }
-      - { when: { criticality: [business, revenue, mission-critical], rpo: [seconds], reporting: [replica] }, then: sync }
+      - { when: { criticality: [internal, business, revenue, mission-critical], rpo: [seconds], platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }, then: sync }
+      - { when: { criticality: [internal, business, revenue, mission-critical], rpo: [seconds], hosts: [two, two-and-witness] }, then: sync }
+      - { when: { criticality: [internal, business, revenue, mission-critical], rpo: [seconds], hosts: [three], sites: [two-and-witness] }, then: sync }
+      - { when: { criticality: [internal, business, revenue, mission-critical], rpo: [seconds], reporting: [replica] }, then: sync }
       - { when: { platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }, then: by-need }
       - { when: { hosts: [two, two-and-witness] }, then: by-need }
       - { when: { rpo: [zero], without-standby: [stop] }, then: quorum }

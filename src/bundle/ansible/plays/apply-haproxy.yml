@@ -4,7 +4,7 @@
   gather_facts: false
   serial: 1
   tasks:
-    # A new HAProxy process treats every server as healthy until its first check, so it would send writes to replicas.
+    # The unit hands over the known servers' states, but a replica that these files add counts as healthy until its first check.
     # While SYN packets are dropped, new clients wait, and retry after a second. The ports in the sets expire by themselves.
     - name: Reload HAProxy while new connections to the write ports wait
       ansible.builtin.shell:
@@ -15,7 +15,7 @@
           page() { curl --noproxy '*' -fs -m 1 "http://127.0.0.1:7000/$1"; }
           started() { page 'metrics?scope=global' | grep '^haproxy_process_start_time_seconds'; }
           old=$(started) || exit 0
-          /usr/sbin/haproxy -c -q -f /etc/haproxy/haproxy.cfg
+          [ ! -e /var/lib/pg-ha/pending/daemon-reload ] || systemctl daemon-reload
           trap 'nft delete table inet pg_ha_hold' EXIT
           nft -f - <<'RULES'
           table inet pg_ha_hold
@@ -34,7 +34,7 @@
             }
           }
           RULES
-          kill -USR2 "$(systemctl show -p MainPID --value haproxy.service)"
+          systemctl reload haproxy.service
           while [ "$SECONDS" -lt 10 ]; do
             if new=$(started) && [ "$new" != "$old" ] && checks=$(page ';csv') && ! grep -qE '^(postgresql_write|pooler_checks),.*INI,' <<<"$checks"; then
               rm /var/lib/pg-ha/pending/reload:haproxy.service

@@ -163,6 +163,11 @@ postgresql:
   # applications.
   @endif
   - max-rate: ${rebuild.maxRate()}
+  @if(host.plan().synchronous().strict())
+  # With a slot, pg_basebackup would confirm commits while no replica streams, although an unfinished clone can't take
+  # over (PostgreSQL, receivelog.c, ReceiveXlogStream). The slot that Patroni keeps for this member retains the WAL.
+  - no-slot
+  @endif
   @if(host.addOns().backedUp())
   # pg_basebackup fails at a damaged page, which would leave a restored leader without replicas.
   # pg-ha-backup.service checks the pages of each clone instead.

@@ -13,6 +13,7 @@ listen ${cluster.name()}_${listener.port()}
     timeout check 3s
     timeout client 24d
     timeout server 24d
+    timeout client-fin 10s
     option tcpka
     option httpchk GET ${listener.path()}
     http-check expect status 200

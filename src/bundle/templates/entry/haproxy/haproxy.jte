@@ -4,6 +4,7 @@
 @import dev.pghaadvisor.bundle.view.HostView
 @import dev.pghaadvisor.plan.Reads
 @import dev.pghaadvisor.bundle.view.Value
+@import dev.pghaadvisor.component.entry.Haproxy
 @import dev.pghaadvisor.component.entry.HaproxySessions
 @import dev.pghaadvisor.plan.network.Ports
 @import dev.pghaadvisor.bundle.view.Member
@@ -25,11 +26,16 @@ global
     stats socket ${host.platform().paths().haproxySocket()} mode 660 level admin
     # After a reload, the old worker no longer runs health checks, so its sessions must eventually be closed.
     hard-stop-after 30m
+    # A new worker treats every server as healthy until its first check, so it would send writes to replicas.
+    # "systemctl reload haproxy" therefore saves the old worker's results here.
+    server-state-file ${Haproxy.STATE}
 
 defaults
     mode tcp
     log global
     option tcplog
+    # Start with the results in server-state-file. They include each server's ports, so a new port needs a restart.
+    load-server-state-from-file global
     # Log each connection as soon as it succeeds or fails, instead of when it closes. PostgreSQL closes a TLS session
     # without reading the client's last message, which looks like a server crash to HAProxy. When a server goes down,
     # HAProxy logs the server's session count.
@@ -49,6 +55,8 @@ defaults
     # of these timeouts. HAProxy accepts no timer above 24.8 days.
     timeout client 24d
     timeout server 24d
+    # Once PostgreSQL has ended a session, free its slot even if the idle client never closes its side.
+    timeout client-fin 10s
     option clitcpka
     clitcpka-idle 10s
     clitcpka-intvl 5s
@@ -172,6 +180,11 @@ listen postgresql_read
     bind *:${Ports.HAPROXY_READ}${transparent}
     maxconn ${sessions.reading()}
     balance leastconn
+    @if(Haproxy.prefersStreaming(host.plan()))
+    # The lag limit is in bytes, so a quiet database can take hours to exceed it. Prefer the replicas that stream.
+    # During a failover none does, and the servers below take the new sessions.
+    use_backend postgresql_streaming if { nbsrv(postgresql_streaming) gt 0 }
+    @endif
     @if(reads.fallBack())
     # If no replica is accepting new sessions, send them to the leader, subject to its connection
     # limit.
@@ -192,3 +205,19 @@ listen postgresql_read
     @for(Member member : host.members(Role.POSTGRESQL))
     server ${member.name()} ${member.address()}:${Ports.POSTGRESQL} check port ${Ports.PATRONI}${host.tls() ? " verifyhost " + member.name() : ""}
     @endfor
+@if(Haproxy.prefersStreaming(host.plan()))
+
+
+backend postgresql_streaming
+    balance leastconn
+    # A member that is down or has become the leader loses its sessions. A replica that lags or has stopped streaming
+    # keeps them (L7OKC), because a failover would otherwise disconnect every reader.
+    option httpchk
+    http-check send meth GET uri /replica?lag=${lag.text()}
+    http-check expect rstring '"state": "running".*"role": "replica"'
+    http-check expect status 200 error-status L7OKC
+    http-check expect error-status L7OKC string '"replication_state": "streaming"'
+    @for(Member member : host.members(Role.POSTGRESQL))
+    server ${member.name()} ${member.address()}:${Ports.POSTGRESQL} check port ${Ports.PATRONI}${host.tls() ? " verifyhost " + member.name() : ""}
+    @endfor
+@endif

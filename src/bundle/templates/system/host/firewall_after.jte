@@ -1,3 +1,5 @@
-# Starting the host's nftables flushes the cluster's table, so reload the table afterwards.
+# The host's nftables flushes every table when it starts, reloads or stops, so load the cluster's table again.
 [Service]
 ExecStartPost=-/usr/sbin/nft -f /etc/pg-ha/firewall.nft
+ExecReload=-/usr/sbin/nft -f /etc/pg-ha/firewall.nft
+ExecStopPost=-/usr/sbin/nft -f /etc/pg-ha/firewall.nft

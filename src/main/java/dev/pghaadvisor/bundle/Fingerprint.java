@@ -25,11 +25,12 @@ public final class Fingerprint {
 			+ "|/etc/systemd/system/(patroni|etcd|haproxy|keepalived|pgbouncer|pg-ha-(etcd-yield|pooler))[.].*");
 
 	/**
-	 * Comments, unit descriptions, a clone's checksums, and PostgreSQL's settings for
-	 * logs and queries.
+	 * Comments, unit descriptions, a clone's options, and PostgreSQL's settings for logs
+	 * and queries.
 	 */
-	private static final Pattern WITHOUT_EFFECT = Pattern.compile("\\s*([#;].*|Description=.*|- no-verify-checksums"
-			+ "|temp_file_limit:.*|(log_\\w+|\\w*work_mem|\\w+_cost|effective_cache_size|default_statistics_target|jit|max_parallel_\\w+):.*)?");
+	private static final Pattern WITHOUT_EFFECT = Pattern
+		.compile("\\s*([#;].*|Description=.*|- no-(verify-checksums|slot)"
+				+ "|temp_file_limit:.*|(log_\\w+|\\w*work_mem|\\w+_cost|effective_cache_size|default_statistics_target|jit|max_parallel_\\w+):.*)?");
 
 	/** No recording lasts a day, so all of HAProxy's longer timeouts are equivalent. */
 	private static final Pattern IDLE_DAYS = Pattern.compile("(timeout (?:client|server)) [1-9][0-9]*d$");

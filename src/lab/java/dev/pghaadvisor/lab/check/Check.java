@@ -18,8 +18,9 @@ import dev.pghaadvisor.support.Requirement;
  */
 enum Check {
 
-	/** {@code -dW} turns warnings into errors. */
-	HAPROXY("hosts/.*/haproxy\\.cfg", "haproxy -dW -c -f \"$1\"", "listen twice\n    bnid *:1\n"),
+	/** {@code -dW} turns warnings into errors. The unit creates the state file. */
+	HAPROXY("hosts/.*/haproxy\\.cfg", "echo 1 >/run/haproxy.state; haproxy -dW -c -f \"$1\"",
+			"listen twice\n    bnid *:1\n"),
 
 	/** Prints nothing for a valid file. */
 	KEEPALIVED("hosts/.*/keepalived\\.conf", """

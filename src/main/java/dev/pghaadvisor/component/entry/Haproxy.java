@@ -20,6 +20,7 @@ import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.settings.HaproxyTimers;
+import dev.pghaadvisor.plan.settings.ReadScaling;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Choice;
@@ -28,6 +29,9 @@ import dev.pghaadvisor.rules.Settings;
 
 /** HAProxy, which routes applications to the leader and to replicas. */
 public final class Haproxy implements Component {
+
+	/** The health checks' results, which a reload hands to the new worker. */
+	public static final String STATE = "/run/haproxy.state";
 
 	@Override
 	public String id() {
@@ -60,9 +64,19 @@ public final class Haproxy implements Component {
 								new Value("lag", reads.limit(), reads.limitBecause())))
 				.checkedBy("/usr/sbin/haproxy -c -f")
 				.thenReload("haproxy.service")
-				.restarting("haproxy", "100ms")
+				.restarting("haproxy", "100ms", "reload")
 				.service("haproxy.service");
 		}
+	}
+
+	/**
+	 * Returns whether reads avoid a replica that has stopped streaming. That takes
+	 * another health check, which only pays if applications read from replicas. Patroni
+	 * 3.0.2 doesn't report the state.
+	 */
+	public static boolean prefersStreaming(ClusterPlan plan) {
+		return plan.advice().answers().get(ReadScaling.CHOICE) != ReadScaling.NONE
+				&& plan.shape().platform().has("patroni", "3.0.4");
 	}
 
 	@Override

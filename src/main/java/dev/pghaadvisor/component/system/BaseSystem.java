@@ -41,7 +41,9 @@ public final class BaseSystem implements Component {
 			files.packages("firewalld");
 		}
 		else {
-			files.packages("curl", "iproute2", "nftables").file("/etc/pg-ha/firewall.nft", "firewall");
+			files.packages("curl", "iproute2", "nftables")
+				.file("/etc/pg-ha/firewall.nft", "firewall")
+				.dropIn("nftables", "firewall_after");
 		}
 	}
 

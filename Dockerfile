@@ -30,8 +30,10 @@ WORKDIR /application
 COPY --from=build /build/layers/dependencies/ ./
 COPY --from=build /build/layers/snapshot-dependencies/ ./
 COPY --from=build /build/layers/application/ ./
-# These settings are environment variables, so you can override them with "docker run -e".
+# These settings are environment variables, so you can override them with "docker run -e". A published port
+# doesn't reach the container's loopback address.
 ENV ADVISOR_DATA=/data/advisor \
+	SERVER_ADDRESS=0.0.0.0 \
 	MALLOC_ARENA_MAX=2 \
 	JDK_JAVA_OPTIONS="-XX:ReservedCodeCacheSize=48m -XX:TrimNativeHeapInterval=5000 -XX:+UseCompactObjectHeaders -XX:+ExitOnOutOfMemoryError"
 # Use a numeric ID, because Kubernetes can't verify that a named user isn't root.

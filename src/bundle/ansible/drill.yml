@@ -63,6 +63,10 @@
           a shutdown. Everything on that host stops immediately, and the host reboots. To continue, add -e really=yes.
         quiet: true
 
+    - name: Protect unlogged tables
+      ansible.builtin.import_tasks: tasks/unlogged.yml
+      delegate_to: "{{ leader }}"
+
     # After a recent change of leader, commits might only start to wait for the replica once its checkpoint has finished.
     - name: Write a checkpoint on the leader
       ansible.builtin.command: runuser -u postgres -- psql -p 5432 -Xqc CHECKPOINT

@@ -84,6 +84,10 @@
       ansible.builtin.set_fact:
         plan: "{{ planned.stdout | from_json }}"
 
+    - name: Protect unlogged tables
+      ansible.builtin.import_tasks: tasks/unlogged.yml
+      when: plan.step == 'switch' and inventory_hostname == plan.worker
+
     - name: Say what happens next
       ansible.builtin.debug:
         msg: "{{ plan.lines }}"

@@ -3,6 +3,7 @@
 #   ansible-playbook switchover.yml                the best replica takes over
 #   ansible-playbook switchover.yml -e to=HOST     that host takes over, unless it is the leader already
 #   ansible-playbook switchover.yml -e drain=10    pooled transactions get 10 s instead of 5 s. 0 closes all sessions
+# A switchover empties unlogged tables. If any has rows, the playbook stops until you add -e empty_unlogged=yes.
 - name: Look for unfinished operations
   ansible.builtin.import_playbook: plays/guard.yml
   vars:

@@ -71,6 +71,11 @@
       when: first_leader.rc != 0
       run_once: true
 
+    # The switchover asks again, but the replicas have been updated by then.
+    - name: Protect unlogged tables
+      ansible.builtin.import_tasks: tasks/unlogged.yml
+      when: not topology.single and updating.database and inventory_hostname == first_leader.stdout and not cancelling | bool
+
     - name: Check whether every database works before the update
       ansible.builtin.command: /usr/local/sbin/pg-ha-extensions check
       when: "'postgresql' in here.roles"

@@ -5,7 +5,7 @@ zip=$1
 
 if [ "$zip" = script ]; then
 	practise() { sh /root/bundle/restore.sh practice "$@"; }
-	restore() { sh /root/bundle/restore.sh cluster "$@"; }
+	restore() { sh /root/bundle/restore.sh cluster "$@" pg2=lost pg3=lost; }
 else
 	practise() { pg-ha-restore rehearse "$@"; }
 	restore() { pg-ha-restore step archive-rest 1 && pg-ha-restore recover "$@" && pg-ha-restore swap; }
@@ -104,6 +104,42 @@ both_name_the_commits_that_only_a_replica_has() {
 	rm -r "$data"
 	says 'later commits .* lacks them' restore latest
 	member_has '1 2 3'
+}
+
+script_compares_the_other_members_unless_it_runs_on_the_last_leader() {
+	local word script='sh /root/bundle/restore.sh'
+	crash_after_row_4
+	stand_in patronictl 'case $* in *history*) printf "TL\tLSN\n1\t100\n" ;; esac'
+	refused 'archive lacks: pg2 pg3[.]' $script cluster latest
+	stand_in patronictl :
+	touch "$data/standby.signal"
+	sed -i 's/^name: .*/name: "pg2"/' /etc/patroni/config.yml
+	refused "lacks this host's last commits" $script compare
+	rm -r "$data"
+	word=$($script compare | awk '{ print $NF }')
+	sed -i 's/^name: .*/name: "pg1"/' /etc/patroni/config.yml
+	refused 'archive lacks: pg3[.]' $script cluster latest "$word" "${word/pg2/pg3}"
+	stand_in patronictl 'case $* in *history*) printf "1\t100\n" ;; esac'
+	refused 'archive lacks: pg2[.]' $script cluster latest "$word" pg3=lost
+	stand_in patronictl :
+	$script cluster latest "$word" pg3=lost
+	member_has '1 2 3'
+}
+
+script_reports_a_gap_on_the_way_to_the_newest_timeline() {
+	local check='/usr/local/sbin/pg-ha-daily-backup check-archive'
+	promote
+	commit 4
+	commit 5
+	stop fast
+	as_postgres $check
+	mv "$archive"/*/00000002.history /tmp
+	refused 'gap at 00000002.history' as_postgres $check
+	mv /tmp/00000002.history "$archive"/*/
+	as_postgres touch "$(dirname "$(stored 3)")/$(cat /root/segment3).clash"
+	refused "gap at $(cat /root/segment3)" as_postgres $check
+	rm "$(stored 2)"
+	refused "gap at $(cat /root/segment2)" as_postgres $check
 }
 
 both_restore_from_a_repository_that_is_newer_than_the_timeline() {

@@ -80,3 +80,14 @@
         msg: Nothing was changed. To continue, add -e really=yes.
       when: ansible_check_mode or not (reshaping.confirmed or really | default('') | string | lower in ['yes', 'true'])
       run_once: true
+
+- name: Check the leader, if it will switch over
+  hosts: all
+  any_errors_fatal: true
+  gather_facts: false
+  tasks:
+    - name: Protect unlogged tables
+      ansible.builtin.import_tasks: ../tasks/unlogged.yml
+      when:
+        - inventory_hostname == reshaping.leader
+        - reshaping.to_full or 'patroni.service' in reshaping.stop.get(inventory_hostname, [])

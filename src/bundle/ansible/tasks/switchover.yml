@@ -6,6 +6,9 @@
     msg: This change needs a switchover, but an import is unfinished. Finish or cancel it, then run this playbook again.
   when: "'import' in pg_ha_guard.unfinished"
 
+- name: Protect unlogged tables
+  ansible.builtin.import_tasks: unlogged.yml
+
 # A backup doesn't record which member it read. A check that fails leaves the member's known damage as it was.
 - name: Check the replicas' pages if a backup has found damage
   ansible.builtin.command: /usr/local/sbin/pg-ha-backup trace-damage

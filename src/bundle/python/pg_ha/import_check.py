@@ -336,7 +336,7 @@ class Check:
             )
         if not self.source["superuser"]:
             yield "Only a superuser can read passwords. After the copy, set each role's password again on the leader."
-            yield "Without a superuser, a client can override the cutover's read-only setting. Stop applications first."
+            yield "Without a superuser, the cutover can't lock out the import's own role. Stop whatever else uses it."
         if method != "physical" and (names := self.source["powerless"]):
             yield f"The provider's roles arrive without a login, attributes or memberships: {listed(names)}."
         if method != "physical" and (names := self.source["extension_updates"]):

@@ -9,6 +9,7 @@ from pathlib import Path
 from pg_ha import (
     config,
     import_archiving,
+    import_closing,
     import_extensions,
     import_logical,
     import_logins,
@@ -115,6 +116,7 @@ def require_ready(source: Server, cluster: Server, *, ignore_logins: bool) -> No
     method, databases = state["method"], source.existing(state["limits"])
     require_complete(source, cluster)
     require_standby(cluster)
+    import_closing.require_own_login(source, databases)
     if names := import_survey.prepared(source):
         raise Failure(still_prepared(names))
     traps = [*import_traps.find(source, cluster, databases)]
@@ -155,6 +157,8 @@ def prepare(source: Server, cluster: Server, *, ignore_logins: bool, ignore_arch
     save(
         limits={name: limits.get(name, limit) for name, limit in state["limits"].items()},
         read_only=import_survey.read_only_databases(source),
+        connect=import_closing.to_revoke(source, list(state["limits"])),
+        closed_by=source.value("SELECT session_user"),
     )
 
 
@@ -169,7 +173,9 @@ def wait_for_replicas(cluster: Server) -> None:
 def drain(source: Server, cluster: Server) -> str:
     """Closes the source and brings the rest over. Returns the proof that everything has arrived."""
     databases = list(state["limits"])
+    import_closing.revoke(source, state.get("connect", {}))
     source.close_to_writes(databases)
+    import_closing.require_closed(source, databases)
     if names := source.column("SELECT quote_literal(gid) FROM pg_prepared_xacts"):
         raise Failure(still_prepared(names))
     require_complete(source, cluster)
@@ -188,7 +194,12 @@ def drain(source: Server, cluster: Server) -> str:
     import_source.require_same_server(source)
     if writers := source.writers(databases):
         raise Failure(f"{listed(writers)} can still write to the source. Stop those sessions.")
+    import_closing.require_closed(source, databases)
     return proof
+
+
+def restore_grants(server: Server) -> None:
+    import_closing.restore(server, state.get("connect", {}), state.get("closed_by", ""))
 
 
 def complete_cluster(cluster: Server) -> None:
@@ -213,6 +224,8 @@ def open_cluster(cluster: Server) -> None:
     if state["method"] == "physical":
         import_physical.promote(cluster)
     import_logical.unsubscribe(cluster)
+    if state["method"] == "dump":
+        restore_grants(cluster)
     cluster.open_to_writes(state["limits"], state["read_only"])
     complete_cluster(cluster)
 
@@ -233,6 +246,7 @@ def reopen(source: Server) -> None:
             with source.session("-c statement_timeout=10s") as fresh:
                 import_source.require_same_server(fresh)
                 fresh.open_to_writes(state["limits"], state["read_only"])
+                restore_grants(fresh)
             return
         except Failure as failure:
             if time.monotonic() > end:

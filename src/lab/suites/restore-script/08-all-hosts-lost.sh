@@ -12,7 +12,7 @@ install() { on "$1" 'cd ~ops && sh install.sh'; }
 at_once install pg1 pg2 pg3
 copy_script
 stop_members
-restore_cluster latest
+restore_cluster "latest $b=lost $c=lost"
 back_up
 for host in pg1 pg2 pg3; do on $host 'cd ~ops && sh install.sh finish'; done
 within 60 sql 'SELECT 1'

@@ -2,6 +2,7 @@
 . "$suites/archive.sh"
 guide=~/current/RESTORE.md
 gap=/var/lib/pg-ha/backup/gap
+check_archive='runuser -u postgres -- pg-ha-daily-backup check-archive'
 
 # The suites configs-* try these.
 try_mistakes() { :; }
@@ -15,9 +16,12 @@ ctl() { on "$1" "set -a; . /etc/patroni_env.conf; patronictl -c $config $2"; }
 practise() { says 'last restored commit is from 20' follow "$1" 'restore.sh practice' "${2:-}"; }
 discard() { follow "$1" 'restore.sh discard'; }
 notices_stray() { follow "$b" 'restore.sh practice'; }
-reports() { on "$a" "test -e $gap"; refused "$1" follow "$b" 'restore.sh practice'; }
+reports() { on "$a" "test -e $gap"; refused 'has a gap' on "$b" "$check_archive"; refused "$1" follow "$b" 'restore.sh practice'; }
 back_up() { follow "$(if s3; then find_leader; else echo backup1; fi)" 'start pg-ha-backup'; }
-repair_archive() { back_up; on "$a" "rm $gap"; }
+repair_archive() {
+	follow "$(if s3; then find_leader; else echo backup1; fi)" close-gap
+	on "$a" "$check_archive && rm $gap"
+}
 is_quiet() { for host in pg1 pg2 pg3; do on $host "! test -e $gap"; done; }
 
 stop_members() { cast; for host in "$b" "$c" "$a"; do follow "$host" 'stop patroni'; done; }

@@ -6,6 +6,7 @@
 #   sh restore.sh practice TIME   starts a restored copy beside the cluster, and writes nothing to the repository
 #   sh restore.sh discard         stops and deletes that copy
 #   sh restore.sh cluster TIME    once every member is stopped: restores a copy, and starts this host as its leader
+#   sh restore.sh compare         checks that the archive has this stopped member's commits, if cluster latest asks for that
 #   sh restore.sh rejoin          afterwards, on each other host: clones the new leader
 # TIME is a time such as 2030-01-31T14:05:00Z, or latest. With reachable, a restore can end at a gap in the archive.
 # A backup's label after TIME chooses that backup. The cluster is only restored from a damaged one if you name it.
@@ -19,6 +20,8 @@ set -eu
 export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"
 cd /
 cluster='${cluster.name()}'
+members='${String.join(" ", cluster.names(Role.POSTGRESQL))}'
+patroni_file=${cluster.platform().paths().patroni()}
 data=${cluster.dataDir()}
 bin=${cluster.platform().binDir()}
 wal_command=${Backups.WAL}
@@ -67,8 +70,8 @@ require_stopped() {
 	require_stopped_here
 	running=$(answering /patroni | xargs)
 	[ -z "$running" ] || fail "Patroni is running on $running, so nothing was changed. Stop it there"
-	members=$(ctl list -f tsv) || fail "etcd doesn't answer, so nothing was changed. Start it on most of its hosts"
-	case $members in *"	Leader	"*) fail "a member still holds the leader lock, so nothing was changed. Stop it, and try again in a minute" ;; esac
+	listed=$(ctl list -f tsv) || fail "etcd doesn't answer, so nothing was changed. Start it on most of its hosts"
+	case $listed in *"	Leader	"*) fail "a member still holds the leader lock, so nothing was changed. Stop it, and try again in a minute" ;; esac
 }
 
 set_aside() {
@@ -122,10 +125,16 @@ lead() {
 
 ### Start here
 
+compared=''
+for word; do
+	shift
+	case $word in *=*) compared="$compared $word" ;; *) set -- "$@" "$word" ;; esac
+done
 case $#:${1:-} in
 [23]:practice | [23]:cluster) read_target "$2" "${3:-}" ;;
+1:compare) read_target latest '' ;;
 1:discard | 1:rejoin) ;;
-*) fail "usage: sh restore.sh practice TIME [LABEL] | discard | cluster TIME [LABEL] | rejoin. TIME is latest, or a time such as 2030-01-31T14:05:00Z" ;;
+*) fail "usage: sh restore.sh practice TIME [LABEL] | discard | cluster TIME [LABEL] [HOST=WORD...] | compare | rejoin. TIME is latest, or a time such as 2030-01-31T14:05:00Z" ;;
 esac
 [ "$(id -u)" -eq 0 ] || fail "run this as root"
 { grep -qsxF "[$cluster]" /etc/pgbackrest/pgbackrest.conf && [ -x $wal_command ]; } || fail "run this on a database host of the cluster $cluster"
@@ -139,6 +148,12 @@ practice)
 	echo "To delete it, run: sh restore.sh discard"
 	;;
 discard) discard ;;
+compare)
+	require_stopped
+	read_repository
+	! is_member || require_commits_archived
+	echo "The archive has every commit of this host. Add this to the restore's command: $(own_name)=$(receipt "$(own_name)")"
+	;;
 cluster)
 	require_stopped
 	if ! was_interrupted; then

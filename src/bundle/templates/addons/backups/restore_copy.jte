@@ -253,6 +253,7 @@ restore_copy() {
 	# The copy would share their folders with the member.
 	[ -z "$(ls $data/pg_tblspc 2>/dev/null)" ] || fail "this script doesn't support tablespaces"
 	read_repository
+	[ "$1" = practice ] || require_others_compared
 	[ "$1" = practice ] || archive_the_rest
 	choose_timeline
 	choose_backup

@@ -62,7 +62,7 @@ systemctl stop patroni
 Enter a time just before the mistake, or `latest` for the end of the archive. The script first archives any WAL that the leader left behind, also after a crash. It then prints the time of the last restored commit, and starts this host with the restored data. If it fails before it moves the previous data, you can go back with `systemctl start patroni`${cluster.single() ? "" : ", first on the former leader"}.
 
 @if(!cluster.single())
-If the former leader is gone, use the replica that had the lowest lag in that list, because the script only compares the archive with its own host. The archive then lacks about the last minute. If that replica has later commits, the script refuses `latest`, and says how to keep them or to restore without them.
+If the former leader is gone, use any other database host. The archive then lacks about the last minute, and a replica might have those commits. For `latest`, the script therefore asks you to run `sh restore.sh compare` on each other database host. That prints a word to add to the command, or refuses if that member has later commits, and says how to keep them. For a host whose data is lost, add `HOST=lost` instead.
 
 @endif
 On ${cluster.single() ? "the server" : "the former leader"}:
@@ -100,26 +100,28 @@ You lose up to ${Restore.ARCHIVE_TIMEOUT} s of writes, or more if archiving was 
 1. Stop your applications, or they will write to an empty database.
 2. Check that this folder has its original `secrets/`, because only their passphrase opens the backups.
 3. Give the new hosts the same addresses. Run `sh prepare.sh`, copy their folders, and run `sh install.sh` on them, as in the README.
-4. Copy `restore.sh` to them, and [restore the cluster](#restore-the-cluster) to `latest`.${cluster.single() ? "" : " Any database host can act as the former leader."}
+4. Copy `restore.sh` to them, and [restore the cluster](#restore-the-cluster) to `latest`.${cluster.single() ? "" : " Use any database host, and add `HOST=lost` to the command for each other one."}
 5. ${cluster.single() ? "Run" : "Once the replicas stream, run"} `sh install.sh finish` on the new hosts.
 
 ## Gaps
 
-Nothing alerts you in this zip, so have your monitoring report a failed `pg-ha-backup.service` on any host, and watch the age of the last backup. If archiving fails, `journalctl -u patroni` on the leader has pgBackRest's error.
+A restore can't get past a missing WAL segment, although `pgbackrest info` still says "ok". A new leader sends the WAL that earlier leaders didn't archive, but three causes of a gap remain:
+
+- Over ${Restore.queue(cluster.plan())} MB of WAL waited for the repository, so some was dropped to protect the disk.
+- A member was promoted while the repository was down, and reused a short-lived leader's timeline number.
+- The leader changed while archiving was behind, and the new leader no longer had the oldest missing WAL.
+
+`sh install.sh status` reports a gap since the last backup. The next daily backup closes it, and `pg-ha-backup.service` then fails once, with the missing segment in its journal. Nothing in this zip sends alerts, so have your monitoring run that command and watch that unit on every host.
+
+Until there is a new backup, no commit after the gap can be restored, so don't wait for the daily one. First fix the repository. If archiving fails, `journalctl -u patroni` on the leader has pgBackRest's error.
+
+On ${where}:
 
 ```sh
-runuser -u postgres -- pgbackrest --stanza=${view.stanza()} info
+env -C / runuser -u postgres -- ${Backups.DAILY} close-gap
 ```
 
-That command says "ok" even if WAL is missing. A new leader sends the WAL that earlier leaders didn't archive, but three kinds of gap remain:
-
-| cause | how you notice |
-|---|---|
-| Over ${Restore.queue(cluster.plan())} MB of WAL waited for the repository, so some was dropped to protect the disk. | `${Backups.STATE}/gap` appears on the leader. |
-| A member was promoted while the repository was down, and reused a short-lived leader's timeline number. | The same file appears. |
-| The leader changed while archiving was behind, and the new leader no longer had the oldest missing WAL. | **Only a practice run shows this.** |
-
-In each case, fix the repository, and run `systemctl start pg-ha-backup.service` on ${where}. Delete the file `gap` once a practice run passes. The time between the gap and that backup can't be restored.
+The time between the gap and that backup can't be restored. To list the backups, run `runuser -u postgres -- pgbackrest --stanza=${view.stanza()} info`.
 
 `restore.sh` refuses to end at a gap. If the cluster's data is gone, enter `reachable` as the time to get everything before the gap. After a reused timeline, that can include commits that the cluster had discarded.
 

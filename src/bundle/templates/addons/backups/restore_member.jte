@@ -51,9 +51,42 @@ compare_with_member() {
 	last=$(find $data/pg_wal/archive_status -regextype egrep -regex '.*/[0-9A-F]{24}[.](ready|done)' -printf '%.24f\n' | sort | tail -n 1)
 	[ ! -f "$data/pg_wal/$last" ] || echo "$stored" | grep -q "/$last-$(sha1sum <"$data/pg_wal/$last" | cut -c1-40)" ||
 		fail "the repository lacks this host's $last. Start the cluster and fix archiving, or accept losing its last commits with reachable"
+	require_commits_archived
+}
+
+require_commits_archived() {
 	last=$(unarchived_commit)
 	[ -z "$last" ] ||
 		fail "the repository lacks this host's last commits, up to $last. To archive them, run restore.sh cluster on the former leader, or start the cluster so that another host leads. To restore without them, enter reachable"
+}
+
+### Compare the archive with the other members
+
+own_name() { sed -n 's/^name: "*\([^"]*\).*/\1/p' $patroni_file; }
+
+# Each line of Patroni's history has a timeline that has ended.
+has_newest_timeline() {
+	ended=$(ctl history -f tsv | awk '$1 ~ /^[0-9]+$/ { ended = $1 } END { print ended + 0 }')
+	[ $((0x$own)) -gt "$ended" ]
+}
+
+# receipt MEMBER: stopped members can't ask each other, so the administrator carries this word. It changes once the
+# cluster has had another leader, or has archived more.
+receipt() { { echo "$1 $system $newest"; ctl history -f tsv; } | cksum | cut -d' ' -f1; }
+
+# Only the last leader is sure to have every commit that any member has.
+require_others_compared() {
+	[ "$target" = latest ] || return 0
+	! led_last || ! has_newest_timeline || return 0
+	unknown=''
+	for member in $members; do
+		case "$compared $(own_name)=lost " in
+		*" $member=lost "* | *" $member=$(receipt "$member") "*) ;;
+		*) unknown="$unknown $member" ;;
+		esac
+	done
+	[ -z "$unknown" ] ||
+		fail "this host wasn't the last leader, and these hosts might have commits that the archive lacks:$unknown. Nothing was changed. Run sh restore.sh compare on each, and add the word that it prints to this command. For a host whose data is lost, add HOST=lost"
 }
 
 # PostgreSQL takes the first timeline without a history file, and the repository might lack the newest ones.

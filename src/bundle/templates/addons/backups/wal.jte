@@ -10,7 +10,7 @@
 #   pg-ha-pgbackrest need NAME PATH    restore_command for a restore, where the repository is required
 #
 # Files in the state folder:
-#   gap                 push creates it when WAL was dropped or clashed. ${host.platform().installed() ? "pg-ha-backup" : "The administrator"} removes it.
+#   gap                 push creates it when WAL was dropped or clashed. ${host.platform().installed() ? "pg-ha-backup removes it" : "It counts until the next backup"}.
 #   inherited.TIMELINE  lists the earlier leaders' WAL that push has yet to compare, and is empty afterwards. Its existence
 #                       shows that the repository got this timeline's history. The next promotion's push removes it.
 #   stored, listed      scratch files for that list, which the next list replaces

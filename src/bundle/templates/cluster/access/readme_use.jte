@@ -13,7 +13,7 @@ Additional roles connect as shown above, each with its own password. `site.yml` 
 
 
 Read and write privileges also apply to tables that the database's owner creates later. Each database has two groups for these privileges, such as `"${cluster.database()}:read"` and `"${cluster.database()}:write"`. To exclude a table, have its owner run `REVOKE ALL ON salaries FROM "${cluster.database()}:read", "${cluster.database()}:write"`. For tables created by any other role, grant privileges to these groups yourself.
-@if(!cluster.direct())
+@if(!cluster.direct() && roles.all().stream().anyMatch((role) -> !role.networks().isEmpty()))
 
 
 **PostgreSQL can't restrict a role to its subnets here**, because all connections come from the HAProxy hosts. Those hosts' firewalls allow all the subnets above, so each role can log in from any of those subnets.

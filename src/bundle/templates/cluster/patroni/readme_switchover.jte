@@ -8,6 +8,8 @@ Make the best replica the leader, or choose the member with `-e to=HOST`:
 
 The playbook refuses unless the cluster is healthy and that member has caught up. A member with known [damaged pages](TROUBLESHOOTING.md#damaged-pages) only takes over if the leader is damaged too, and no clean member can. Afterwards, it prints the time until commits flowed steadily.${cluster.plan().synchronous().quorum() ? " Any `Quorum Standby` in `hactl list` can take over." : cluster.plan().synchronous().on() ? " Only a synchronous replica can take over, and Patroni chooses those, so `to` must name a `Sync Standby` from `hactl list`." : ""} `site.yml` and `update.yml` switch over in the same way.
 
+**A switchover empties every unlogged table,** because replicas don't have their rows. Each playbook that moves the leader therefore stops first, and names the unlogged tables that have rows. To keep those rows, run `ALTER TABLE NAME SET LOGGED`, which locks and rewrites the table. To go on without them, add `-e empty_unlogged=yes`.
+
 @if(cluster.plan().shape().holdsClients())
 **Clients of the pooled port ${cluster.writePort()} only wait,** because PgBouncer holds them. Other connections to the leader drop once, as do read sessions on the replica that takes over. Writes stop for a few seconds.
 
@@ -30,7 +32,7 @@ The new leader's commits wait for a replica from the start. `${StrictMode.SETTIN
 **After any change of leader, commits only start to wait for the replica once the new leader has finished its first checkpoint,** even if `hactl list` already shows a `Sync Standby`. If the new leader fails before then, the latest commits can be lost. `CHECKPOINT` on the leader returns once that time is over. Files with strict mode close this gap.
 
 @endif
-**Without Ansible,** run this on a database host. It drops all connections.
+**Without Ansible,** run this on a database host. It drops all connections, and empties unlogged tables without asking.
 
     next=$(pg-ha-cluster candidate) && hactl switchover ${cluster.name()} --leader "$(pg-ha-cluster leader)" --candidate "$next"
 

@@ -1,13 +1,11 @@
 @param dev.pghaadvisor.bundle.Cluster cluster
 !{boolean el = cluster.platform().enterpriseLinux();}
-# Earlier releases only gave the daily unit to the hosts that take backups, so a change can add it.
+# Earlier releases lacked these files on some hosts, so a change can add them.
 is_added() {
-	@if(cluster.addOns().backedUp())
 	case $1 in ${String.join(" | ", dev.pghaadvisor.bundle.ChangeCommands.ADDABLE)}) return 0 ;; esac
-	@endif
 	return 1
 }
-add() { [ "$4" != "$file" ] || [ -e "$4" ] || { install -o "$1" -g "$2" -m "$3" "$folder$4" "$4.new" && mv "$4.new" "$4"; }; }
+add() { [ "$4" != "$file" ] || [ -e "$4" ] || { install -D -o "$1" -g "$2" -m "$3" "$folder$4" "$4.new" && mv "$4.new" "$4"; }; }
 
 check_change() {
 	for file; do
@@ -80,6 +78,8 @@ apply() {
 		cat "$folder$file" >"$target.new"
 		mv "$target.new" "$target"
 	done
+	# A reload must already use its unit's new commands.
+	case " $* " in *" /etc/systemd/"*) systemctl daemon-reload ;; esac
 	for file; do
 		case $file in
 		@if(el)
@@ -90,9 +90,8 @@ apply() {
 		/etc/patroni/*.yml | /etc/haproxy/* | /etc/keepalived/*.conf | /etc/pgbouncer/*) systemctl reload "$(echo "$file" | cut -d/ -f3)" ;;
 		*/pgbackrest.conf) systemctl try-restart pgbackrest ;;
 		@if(cluster.addOns().backedUp())
-		*/pg-ha-backup.timer) systemctl daemon-reload && systemctl enable -q --now pg-ha-backup.timer ;;
+		*/pg-ha-backup.timer) systemctl enable -q --now pg-ha-backup.timer ;;
 		@endif
-		/etc/systemd/*) systemctl daemon-reload ;;
 		/etc/sysctl.d/*) systemctl restart systemd-sysctl ;;
 		esac
 	done

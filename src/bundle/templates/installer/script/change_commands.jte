@@ -29,6 +29,9 @@ ${ssh.install(host, "restart " + role, role.equals("leader") ? members : java.ut
 @for(var host : change.added())
 ${ssh.copy(host)}
 ${ssh.install(host, "", java.util.List.of())}
+@endfor
+<%-- This waits for every member. --%>
+@for(var host : change.added())
 ${ssh.install(host, "finish", java.util.List.of())}
 @endfor
 @if(change.added().isEmpty())

@@ -26,6 +26,7 @@ systemctl enable --now pg-ha-backup.timer
 @if(view.keepalived())
 await keepalived vip_is_up
 @endif
+await ${host.postgresql() ? "patroni" : "\"${services%% *}\""} is_ready
 @if(host.postgresql())
 ctl list
 @template.cluster.watchdog.state(host = view)

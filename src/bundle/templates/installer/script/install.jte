@@ -5,8 +5,10 @@
 # Installs a host of the cluster ${cluster.name()}. Run it there as root, next to a copy of the host's folder from hosts/.
 #   sh install.sh          checks the host, installs the packages and files, and starts the services
 #   sh install.sh finish   waits for the cluster and completes it, once the first command has run on every host
+#   sh install.sh status   says whether the cluster is healthy, and exits with 1 if it isn't. Run it on a database host
 #   sh install.sh files    only copies the files, for containers and your own automation
 # You can repeat the first two, also after an interruption. They never restart an installed host's services.
+# Each command that reads the copied folder deletes the passwords and keys in it once it has succeeded.
 #
 # The advisor prints these commands for a change to a running cluster. You can repeat them too.
 #   sh install.sh check FILE...              checks the new and the installed files, and that this member leads or streams
@@ -138,7 +140,9 @@ ${cluster.byHost("installer/script/files")}
 require() { [ -e "$folder$4" ] || fail "$folder$4 is missing: run sh prepare.sh on your machine, and copy hosts/$host here again"; }
 copy() { install -D -o "$1" -g "$2" -m "$3" "$folder$4" "$4"; }
 validate() { check_file "$4"; }
-compare() { cmp -s "$folder$4" "$4" || complain "$4 differs from $folder$4, but this script doesn't change an installed host"; }
+# An earlier run has deleted the copies of the secrets that it installed.
+require_installed_or_copied() { [ -e $state/copied ] && [ -e "$4" ] && list_secrets | grep -qxF "$4" || require "$@"; }
+compare() { [ ! -e "$folder$4" ] || cmp -s "$folder$4" "$4" || complain "$4 differs from $folder$4, but this script doesn't change an installed host"; }
 
 @template.installer.script.checkers(cluster = cluster)
 set_up_system() {
@@ -204,6 +208,7 @@ vip_is_up() {
 }
 
 @endif
+@template.installer.script.status(cluster = cluster)
 finish() {
 ${cluster.byHost("installer/script/finish")}
 }
@@ -217,9 +222,9 @@ ${cluster.byHost("installer/script/finish")}
 ### Start here
 
 case $* in
-"" | finish | files | check | "check "* | "apply "* | "set {"* | "restart replica" | "restart leader "* | list | certificates | export) ;;
+"" | finish | status | files | check | "check "* | "apply "* | "set {"* | "restart replica" | "restart leader "* | list | certificates | export) ;;
 recheck | "recheck "* | wait | "restart replica early"${cluster.existingEtcd() ? "" : " | \"etcdctl \"*"}) ;;
-*) fail "usage: sh install.sh [finish | files]. The top of the script lists the commands for a change" ;;
+*) fail "usage: sh install.sh [finish | status | files]. The top of the script lists the commands for a change" ;;
 esac
 [ "$(id -u)" -eq 0 ] || fail "run this as root"
 find_host
@@ -237,7 +242,7 @@ case $verb in
 	check_host
 	[ -e $state/copied ] || check_postgresql
 	[ -e $state/begun ] || check_unused
-	each_file require
+	each_file require_installed_or_copied
 	[ ! -e $state/copied ] || each_file compare
 	[ -e $state/copied ] || [ -n "$refused" ] || check_packages
 	refuse_if_any
@@ -263,8 +268,9 @@ finish)
 	[ -e $state/copied ] || fail "first run: sh install.sh"
 	for service in $services; do await "$service" systemctl is-active "$service"; done
 	finish
-	echo "$host is ready. Delete the copy in $folder, which has secrets."
+	echo "$host is ready."
 	;;
+status) status ;;
 files)
 	each_file require
 	create_folders
@@ -274,7 +280,7 @@ check | recheck)
 	check_design "$@"
 	check_change "$@"
 	case $verb:$services in check:*patroni*) role >/dev/null || fail "nothing was changed. Read journalctl -u patroni, and fix this member first. If these commands take back the change that stopped it, replace check with recheck in them" ;; esac
-	echo "$host passes its checks. After the change, delete the copy in $folder, which has secrets."
+	echo "$host passes its checks."
 	;;
 apply)
 	check_change "$@"
@@ -295,3 +301,4 @@ wait) await patroni role ;;
 restart) restart "$@" ;;
 list) ctl list ;;
 esac
+case $verb in "" | finish | files | check | recheck | apply | certificates) delete_copied_secrets ;; esac

@@ -43,5 +43,6 @@ take_first_backup() {
 		[ $((ticks % 60)) -ne 0 ] || echo "$host: waiting for the first backup. $(backups | grep -o '[0-9.]*% complete' || echo See journalctl -u pg-ha-backup)."
 	done
 	wait $! || fail "the first backup failed: read journalctl -u pg-ha-backup, and repeat this command"
+	! backups | grep -q 'full backup:' || echo "$host: the first backup is complete."
 }
 @endif

@@ -20,8 +20,7 @@ The timeouts, health checks, TLS and replication are the same${cluster.addOns().
 | a watcher for PgBouncer, and ${cluster.direct() ? "a check of it for the VIP" : "switchovers that only pause pooled clients"} | A hanging PgBouncer causes no failover, and a switchover closes pooled sessions. |
 @endif
 @if(cluster.addOns().backedUp())
-| checks of the backups, the recovery of one table, and replicas that are built from them | Nothing reports a missing backup, and a new replica is cloned from the leader. |
+| a check of the backups every 15 minutes, the recovery of one table, and replicas that are built from them | Only `sh install.sh status` and the daily backup notice a gap in the archive, and a new replica is cloned from the leader. |
 @endif
 | monitoring, ${cluster.tls() ? "a check of the certificates' expiry, " : ""}log limits and systemd sandboxes | You set these up yourself. |
-| a unit that restores the firewall rules | A restart of `nftables.service` removes them, until you run `nft -f /etc/pg-ha/firewall.nft`. |
 | a standby site, additional roles and an import, if you ask for them | You set these up yourself. |

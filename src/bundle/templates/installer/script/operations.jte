@@ -11,6 +11,12 @@ This guide is for the cluster that you installed with the [README](README.md). R
 
 [contents]
 
+## Is it healthy?
+
+Run `sh install.sh status` on a database host, in the folder that you copied to. It lists the members, prints a line for each problem, and exits with 1 if there is one, so your monitoring can call it too.
+
+It checks that there is a leader${cluster.single() ? "" : " from which every replica streams"}${cluster.addOns().backedUp() ? ", that the last backup is recent and clean, and that the WAL archive has no gap since then" : ""}. It only sees the services and the firewall rules of its own host, so have your monitoring run it on every host.
+
 ## Break it and watch
 
 Do this before you go live. This loop tries to commit once a second, until you press Ctrl-C.
@@ -27,6 +33,8 @@ Cut the server's power, and turn it on again. **There is no automatic failover,*
 !{var forecast = cluster.forecast(Scenario.LEADER_POWEROFF);}
 First move the leader on purpose. For HOST, enter a ${cluster.plan().synchronous().on() && !cluster.plan().synchronous().quorum() ? "`Sync Standby`" : "streaming replica"} from `${patronictl} list`${cluster.addOns().backedUp() ? " that has no [damaged pages](RESTORE.md#damaged-pages)" : ""}. Writes pause for a few seconds, and the command shows the new leader.
 
+**A switchover empties every unlogged table,** because replicas don't have their rows. To find those tables, run `SELECT oid::regclass FROM pg_class WHERE relkind = 'r' AND relpersistence = 'u'` in each database. To keep a table's rows, first run `ALTER TABLE NAME SET LOGGED`, which locks and rewrites it.
+
 On ${cluster.firstDatabase()}:
 
 ```sh
@@ -38,6 +46,17 @@ Wait a minute, and then cut that leader's power in your hypervisor or at the plu
 ${""}
 
 @if(!cluster.single())
+## There is no leader
+
+`sh install.sh status` says so, and `journalctl -u patroni` on each replica has the reason. If etcd doesn't answer, start it on most of its hosts, because Patroni promotes nobody without it. The message `not the healthiest node` means that this replica might lack commits that a missing member has.
+
+@template.cluster.patroni.no_leader(cluster = cluster, failover = withLogin + " failover --force --candidate HOST'", list = patronictl + " list")
+@if(cluster.plan().synchronous().strict())
+
+The new leader's commits wait until another member streams from it.
+@endif
+${""}
+
 ## Two hosts accept writes
 
 @template.cluster.patroni.stale_leader(patronictl = patronictl)
@@ -83,7 +102,7 @@ Once the replicas stream again and have caught up, return to strict mode:
 - [Renew the certificates](SECRETS.md#renew-the-certificates) before they expire.
 @endif
 @if(!cluster.plan().inventory().databaseRoles().isEmpty())
-- Create your additional roles and their databases on the leader. Their `pg_hba` lines exist, and `secrets/roles/` has passwords for them.
+- Create your additional roles and their databases on the leader. Their `pg_hba` lines exist, and `secrets/roles/` has passwords for them. Set those with psql's `\password NAME`, because a statement that fails is logged with its password.
 @endif
 ${""}
 

@@ -63,7 +63,7 @@ The script also sets the SELinux labels, and opens the ports in firewalld, in th
 @else
 The script's firewall rules only filter the cluster's ports. If ufw is active, the script prints the `ufw allow` commands, which you must run before `finish`. In any other firewall, allow the connections in `firewall.nft`.
 @endif
-${"\n"}Run all commands on the hosts as root, such as with `sudo`, in the folder that you copied to. The hosts' order doesn't matter. If a command fails, fix the cause and repeat it.
+${"\n"}Run all commands on the hosts as root, such as with `sudo`, in the folder that you copied to. The hosts' order doesn't matter. If a command fails, fix the cause and repeat it. Once the script has installed the passwords and keys, it deletes their copies from that folder.
 
 On ${all}:
 
@@ -71,7 +71,7 @@ On ${all}:
 sh install.sh
 ```
 
-When that has run everywhere, the next command waits for the cluster${cluster.addOns().pooled() ? ", starts PgBouncer" : ""}${cluster.addOns().backedUp() ? ", takes the first backup" : ""} and lists the members.
+When that has run everywhere, the next command waits until ${cluster.single() ? "PostgreSQL runs" : "every replica streams"}${cluster.addOns().pooled() ? ", starts PgBouncer" : ""}${cluster.addOns().backedUp() ? ", takes the first backup" : ""} and lists the members.
 
 On ${all}:
 

@@ -13,6 +13,15 @@ list_secrets() {
 ${cluster.byHost("installer/script/secret_paths")}
 }
 
+# The login user could read these copies without sudo. A whole zip is the administrator's own folder, which stays.
+delete_copied_secrets() {
+	if [ "$folder" = "./$host" ]; then
+		for file in $(list_secrets); do rm -f "$folder$file"; done
+	else
+		note "$PWD has the passwords and keys of every host. Keep that folder on your own machine, and delete it here"
+	fi
+}
+
 # The user who ran sudo fetches the copies with scp.
 export_secrets() {
 	rm -rf exported-secrets

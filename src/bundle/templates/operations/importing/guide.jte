@@ -46,13 +46,13 @@ The playbook shows its progress, and waits for as long as the copy advances. It 
 
 ## 3. Cut over
 
-First stop any job that connects as a superuser, because nothing keeps it from writing to the source. If `secrets/source` isn't a superuser's login, stop the applications too.
+First stop any job that connects as a superuser, because nothing keeps it from writing to the source. The same applies to the role in `secrets/source`, so give the import a login that no application or pooler uses.
 
     ansible-playbook import.yml -e stage=cutover -e really=yes
 
 If the cluster is behind, the playbook waits until it is within 20 s of the source, and refuses if the source writes faster than the cluster follows. After a logical copy, it then compares every table while applications keep using the source. That reads all data on both sides, so allow time for it. Writes to a large or busy table pause briefly before it is read, for up to 5 s per attempt.
 
-The playbook makes the source's databases read-only, refuses new connections to them and ends their sessions. It then proves that everything has arrived, and opens the cluster.${cluster.addOns().backedUp() ? " It ends with a full backup." : " This bundle has no backups, so take one yourself."} The result says what wasn't compared. If the proof fails, or replication stands still for 60 s, the playbook reopens the source, or tells you that it couldn't.
+The playbook makes the source's databases read-only, refuses new connections to them and ends their sessions. Without a superuser, it refuses them by revoking `CONNECT`, which it grants again if it reopens the source. It then proves that no other role is connected or can connect, and that everything has arrived, and opens the cluster.${cluster.addOns().backedUp() ? " It ends with a full backup." : " This bundle has no backups, so take one yourself."} The result says what wasn't compared. If the proof fails, or replication stands still for 60 s, the playbook reopens the source, or tells you that it couldn't.
 
 After a logical copy, materialized views are refreshed before the source closes. Those with a unique index are refreshed again once the cluster is open. The result lists the others.
 

@@ -82,7 +82,7 @@ Settings from `hactl edit-config` and the leader's `ALTER SYSTEM` settings are k
 @if(cluster.addOns().backedUp())
 
 
-The upgrade and the rollback each end with a full backup. `restore.yml` can't go back further than that backup. Older backups are kept until they expire. To restore an older backup, use `pgbackrest restore --set` with the matching PostgreSQL version.
+The upgrade and the rollback each end with a full backup. `restore.yml` can't go back further than that backup. Older backups are kept until they expire. To read an older backup, run `pgbackrest --stanza=${cluster.view().stanza()} restore --archive-mode=off --set=LABEL --type=immediate --pg1-path=EMPTY_FOLDER --spool-path=OTHER_EMPTY_FOLDER` as `postgres`, and start that copy on another port with the matching PostgreSQL version. The option `--archive-mode=off` keeps the copy from writing to your archive, so never make it a member of the cluster.
 @endif
 
 

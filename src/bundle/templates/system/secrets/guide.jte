@@ -16,7 +16,7 @@ If git already tracks secrets, `prepare.sh` prints the command that removes them
 
 ## Start another cluster
 
-A copy of this folder has this cluster's passwords and keys, so `prepare.sh` refuses to use them for a cluster with another name. For staging or any other cluster, unpack its own zip into a new folder. You can also copy `answers.yaml`, give it another cluster name and other addresses, and run the advisor's `bundle answers.yaml --output NEW_FOLDER`.
+A copy of this folder has this cluster's passwords and keys, so `prepare.sh` refuses to use them for a cluster with another name, or for one in which every database host has another address. If this cluster has moved to those addresses, run `sh prepare.sh --moved` once. For staging or any other cluster, unpack its own zip into a new folder. You can also copy `answers.yaml`, give it another cluster name and other addresses, and run the advisor's `bundle answers.yaml --output NEW_FOLDER`.
 
 ## If a host refuses
 

@@ -26,7 +26,7 @@ Watch their expiry, because nothing on the hosts warns you.
 ${""}
 ### Install the certificates
 
-Run this on your machine. On one host at a time, it restarts etcd and reloads the other services. PostgreSQL keeps running.${cluster.direct() ? "" : " HAProxy closes its existing sessions 30 minutes later."} Afterwards, delete the copied folders from the hosts.
+Run this on your machine. On one host at a time, it restarts etcd and reloads the other services. PostgreSQL keeps running.${cluster.direct() ? "" : " HAProxy closes its existing sessions 30 minutes later."}
 
 ```sh
 @for(var host : cluster.hosts())

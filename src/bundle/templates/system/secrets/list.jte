@@ -48,15 +48,17 @@ addresses_of() {
 	done
 }
 
-# Two clusters can have one name. This is only a note, because a cluster can also move.
-note_new_addresses() {
+# Two clusters can have one name. A cluster can also move, which only its administrator knows.
+refuse_other_hosts() {
+	[ -z "$moved" ] || return 0
 	known=$(addresses_of "@raw${old:-.}@endraw")
 	[ -n "$known" ] || return 0
 	for address in $addresses; do
 		! echo "$known" | grep -qxF "$address" || return 0
 	done
-	printf '%s\n' "prepare.sh: note: these files reuse passwords and keys that were made for other hosts, because none of the database hosts' addresses stayed." \
-		"That is only right if this cluster replaces the earlier one. $start_anew" >&2
+	die "these passwords and keys were made for other hosts, because none of the database hosts' addresses stayed.
+$start_anew
+If this cluster has moved to these addresses, or replaces the earlier one, repeat the command as sh prepare.sh --moved@raw${old:+ --from $old}@endraw"
 }
 
 # Recognises the procedures in the guides that delete a secret to replace it. They start in a folder that had it.

@@ -7,6 +7,7 @@
 # Creates this cluster's passwords${cluster.tls() ? " and certificates" : ""} on your machine and copies them into each host's folder.
 #   sh prepare.sh                      create the secrets that the cluster doesn't have yet, and name them in secrets.list
 #   sh prepare.sh --from OLD_DIR       reuse the secrets from an older bundle of this cluster
+#   sh prepare.sh --moved [OPTION]     keep the secrets although every database host has a new address
 #   sh prepare.sh --recover            rebuild a lost secrets/ from the hosts' files. See SECRETS.md
 @if(playbooks)
 #   sh prepare.sh --rotate [NAME...]   create replacements for all passwords, or only those named. Then run rotate.yml
@@ -39,13 +40,17 @@ die() {
 [ -n "@raw${PG_HA_FIRST_SITE:-}@endraw" ] || exec sh "$(dirname "$0")/../prepare.sh" "$@"
 
 @endif
-usage="usage: sh prepare.sh [--from OLD_DIR | --recover${playbooks ? " | --rotate [NAME...]" : ""}${cluster.tls() ? " | --ca DIR | --csr | --renew | --new-ca | --use-ca | --drop-ca" : ""}]"
+usage="usage: sh prepare.sh [--moved] [--from OLD_DIR | --recover${playbooks ? " | --rotate [NAME...]" : ""}${cluster.tls() ? " | --ca DIR | --csr | --renew | --new-ca | --use-ca | --drop-ca" : ""}]"
 old=
 @if(playbooks)
 back=
 @endif
 @if(cluster.tls())
 yours=
+@endif
+@if(!cluster.second())
+moved=
+[ "@raw${1:-}@endraw" != --moved ] || { moved=yes; shift; }
 @endif
 verb=@raw${1:-}@endraw
 case $verb in
@@ -113,7 +118,7 @@ ${""}
 @endif
 @if(!cluster.second())
 refuse_other_cluster
-note_new_addresses
+refuse_other_hosts
 [ "$verb" = --recover ] || require_listed '^[a-z]'
 
 @endif

@@ -4,6 +4,8 @@
 @if(backsUp)
 # Takes a full backup on Sundays, and a differential one on other days. pgBackRest makes the first backup a full one.
 # Expires old backups if the new one is clean. Fails if it isn't, or if a backup is dated in the future.
+# Also fails if the WAL archive had a gap since the previous backup, which the new one closes. As postgres:
+#   pg-ha-daily-backup close-gap       takes the backup, and doesn't fail because of that gap
 @endif
 @if(host.postgresql())
 # ${backsUp ? "A replica takes no backup. It reads" : "Reads"} all of its ${backsUp ? "" : "member's "}pages on Sundays and after a clone.
@@ -11,9 +13,14 @@
 #   pg-ha-daily-backup check-pages   reads them now, and takes no backup
 #   pg-ha-daily-backup repaired      likewise, but first forgets the checksum failures that PostgreSQL has counted
 @endif
+# install.sh status runs pg-ha-daily-backup check-archive, which changes nothing. It fails unless the last backup is
+# recent and clean, and the archive has all WAL since.
 set -eu
 @template.system.host.locale()
 fail() { echo "$*" >&2; exit 1; }
+cluster=${host.cluster()}
+repository() { pgbackrest --stanza=$cluster "$@"; }
+@template.addons.backups.script.gaps(host = host)
 @if(host.postgresql())
 @template.addons.backups.script.pages(host = host)
 @endif
@@ -21,8 +28,6 @@ fail() { echo "$*" >&2; exit 1; }
 scan_if_due
 require_clean_member
 @else
-cluster=${host.cluster()}
-repository() { pgbackrest --stanza=$cluster "$@"; }
 @template.addons.backups.patiently()
 @template.addons.backups.damage()
 @raw
@@ -50,6 +55,7 @@ fi
 @endif
 @rawkind="diff" other=full
 [ "$(date +%u)" != 7 ] || kind=full other="diff"
+read_last_backup
 status=0
 patiently back_up "$kind" || status=$?
 # After a backup from the future, pgBackRest refuses that type with status 106 (backup.c, backupLabelCreate).
@@ -59,10 +65,15 @@ case $status in
 *) exit $status ;;
 esac
 
+missing=''
+[ -z "$first_segment" ] || missing=$(first_missing "$first_segment") || echo "The WAL archive wasn't checked for gaps." >&2
+[ -z "$missing" ] ||
+	echo "The WAL archive has a gap at $missing. Backup $(newest) has closed it, but the time between them can't be restored." >&2
 require_clean_backup
 patiently repository expire
 [ "$(latest_end)" -le $(($(date +%s) + 3600)) ] ||
-	fail "A backup is dated in the future. Check every host's clock, and see 'A backup is dated in the future' in RESTORE.md."@endraw
+	fail "A backup is dated in the future. Check every host's clock, and see 'A backup is dated in the future' in RESTORE.md."
+[ -z "$missing" ] || [ "${1:-}" = close-gap ] || fail "See 'Gaps' in RESTORE.md."@endraw
 @if(host.postgresql())
 require_clean_member
 @endif

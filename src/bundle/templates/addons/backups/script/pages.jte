@@ -36,7 +36,7 @@ require_clean_member() {
 }
 
 case ${1:-} in
-'') ;;
+'' | close-gap) ;;
 check-pages | repaired)
 	cd /
 	[ "$1" != repaired ] || touch $data/pg_stat_tmp/pg_ha_repaired

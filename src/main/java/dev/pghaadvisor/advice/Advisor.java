@@ -21,6 +21,7 @@ import dev.pghaadvisor.forecast.availability.TypedAssumptions;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.RoleSubnets;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
@@ -147,6 +148,9 @@ public final class Advisor {
 		}
 		PlanBuilder builder = new PlanBuilder(intent, layout.get());
 		ClusterPlan plan = builder.plan();
+		if (!intent.layout().cluster().isRecorded()) {
+			RoleSubnets.requireEffective(plan);
+		}
 		return Evaluation.of(this.ruleBook, Assessment.of(plan), builder.notices(plan), layout.get().causes());
 	}
 

@@ -23,10 +23,11 @@ public record ChangeCommands(Ssh ssh, boolean sameFolder, boolean corrects, Map<
 
 	/**
 	 * The only files that a change can add to a host. Earlier releases only gave the
-	 * daily unit to the hosts that take backups.
+	 * daily unit to the hosts that take backups, and had no drop-in for nftables.
 	 */
 	public static final List<String> ADDABLE = List.of("/usr/local/sbin/pg-ha-daily-backup",
-			"/etc/systemd/system/pg-ha-backup.service", "/etc/systemd/system/pg-ha-backup.timer");
+			"/etc/systemd/system/pg-ha-backup.service", "/etc/systemd/system/pg-ha-backup.timer",
+			"/etc/systemd/system/nftables.service.d/pg-ha.conf");
 
 	/** Returns one shell command, so that the first failure stops the rest. */
 	public String chain() {

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.bundle.view.EntryPoint;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.inventory.ImportedRole;
 import dev.pghaadvisor.plan.network.Ports;
@@ -84,7 +85,8 @@ public record ClientSettings(List<Message> notes, List<Message> differences, Lis
 
 	private static List<Message> differences(EntryPoint entry) {
 		ClusterPlan plan = entry.plan();
-		return present(lostCancels(plan), recoveryConflicts(plan),
+		return present(Message.of("connect.unlogged").when(!plan.shape().single() || OtherSite.of(plan).isPresent()),
+				lostCancels(plan), recoveryConflicts(plan),
 				Message.of("connect.shared-sessions", entry.ports(), entry.migrationPorts())
 					.when(entry.poolsTransactions()),
 

@@ -256,7 +256,7 @@ class SecondCopyIT {
 
 	/** Folders from before 2027.1.4 have no list of addresses. */
 	@Test
-	void secretsThatMoveToOtherAddressesAreNoted() throws IOException {
+	void secretsOnlyMoveToOtherAddressesIfTheClusterHasMoved() throws IOException {
 		List<Map<String, String>> hosts = IntStream.rangeClosed(1, 3)
 			.mapToObj((number) -> Map.of("name", "pg" + number, "address", "192.0.2.7" + number))
 			.toList();
@@ -264,14 +264,15 @@ class SecondCopyIT {
 				Sample.DEFAULT_SCRIPT
 					.with(Map.of(), Map.of("hosts", hosts, "vip", "192.0.2.100/24", "backupHostAddress", "192.0.2.41"))
 					.bundle());
+		String refused = "made for other hosts";
 		assertThat(run(Sample.DEFAULT_SCRIPT, """
-				notes() { sh prepare.sh "$@" 2>&1 | grep -c 'addresses stayed' || :; }
-				notes; notes
+				try() { if sh prepare.sh "$@" >/dev/null 2>said; then echo ready; else grep -o 'made for other hosts' said; fi; }
+				try; try
 				cp -r . ../earlier; cp -r ../moved ../next
-				(cd ../next; notes --from ../one)
-				cp -r ../moved/. .; notes; notes
-				cd ../earlier; rm secrets/addresses; cp -r ../moved/. .; notes
-				""").lines()).containsExactly("0", "0", "1", "1", "0", "1");
+				(cd ../next; try --from ../one; test ! -e secrets; try --moved --from ../one; cmp secrets/replication ../one/secrets/replication)
+				cp -r ../moved/. .; try; try; try --moved; try
+				cd ../earlier; rm secrets/addresses; cp -r ../moved/. .; try
+				""").lines()).containsExactly("ready", "ready", refused, "ready", refused, refused, "ready", "ready", refused);
 	}
 
 	private String run(Sample sample, String script) throws IOException {

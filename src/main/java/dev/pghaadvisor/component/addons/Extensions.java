@@ -41,6 +41,20 @@ public final class Extensions implements Component {
 			.anyMatch(Library::isApacheTimescale);
 	}
 
+	/** Returns whether a change preloads a library whose package the hosts lack. */
+	public static boolean needsPackages(ClusterPlan running, ClusterPlan wanted) {
+		return !packages(running).containsAll(packages(wanted));
+	}
+
+	private static List<String> packages(ClusterPlan plan) {
+		return names(plan).isEmpty() ? List.of()
+				: plan.inventory()
+					.get(InventoryFields.PRELOAD_LIBRARIES)
+					.stream()
+					.flatMap((library) -> library.packageFor(plan.shape().platform()).stream())
+					.toList();
+	}
+
 	private static List<String> names(Inventory inventory) {
 		return inventory.get(InventoryFields.PRELOAD_LIBRARIES).stream().map(Library::name).distinct().toList();
 	}

@@ -15,6 +15,7 @@ import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import dev.pghaadvisor.bundle.ChangeCommands;
 import dev.pghaadvisor.bundle.view.Ssh;
+import dev.pghaadvisor.component.addons.Extensions;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.inventory.InventoryField;
@@ -96,13 +97,14 @@ final class ManualChange {
 				this.change.moves(Role.ETCD) || this.change.moves(Role.HAPROXY) || !this.change.removed().isEmpty()
 						|| !this.change.stopping(Role.POSTGRESQL).isEmpty()
 						|| !this.change.added().containsAll(this.change.starting(Role.POSTGRESQL)));
-		dangers.put("programs", this.change.differs(Procedure.POOLED::test)
-				|| this.change.differs(Procedure.BACKED_UP::test) || this.change.moves(Role.PGBACKREST)
-				|| this.change.differs(ClusterPlan::watchdog)
-				|| Stream
-					.of(InventoryFields.S3_BUCKET, InventoryFields.S3_ENDPOINT, InventoryFields.EXTENSION_PACKAGES,
-							InventoryFields.PRELOAD_LIBRARIES, InventoryFields.LOGICAL_SLOTS)
-					.anyMatch(this::differs));
+		dangers.put("programs",
+				this.change.differs(Procedure.POOLED::test) || this.change.differs(Procedure.BACKED_UP::test)
+						|| this.change.moves(Role.PGBACKREST) || this.change.differs(ClusterPlan::watchdog)
+						|| Stream
+							.of(InventoryFields.S3_BUCKET, InventoryFields.S3_ENDPOINT,
+									InventoryFields.EXTENSION_PACKAGES, InventoryFields.LOGICAL_SLOTS)
+							.anyMatch(this::differs)
+						|| Extensions.needsPackages(this.change.then(), this.change.now()));
 		dangers.put("files", this.files.stream().anyMatch((path) -> !canApply(path)));
 		return dangers.entrySet()
 			.stream()
@@ -159,6 +161,7 @@ final class ManualChange {
 		steps.put("old-rules", fromEveryState().anyMatch((one) -> !one.withOtherRules().isEmpty()));
 		steps.put("new-host", !this.change.added().isEmpty());
 		steps.put("roles", differs(InventoryFields.DATABASE_ROLES));
+		steps.put("extension", !Extensions.names(this.change.then()).containsAll(Extensions.names(this.change.now())));
 		return steps.entrySet()
 			.stream()
 			.filter(Map.Entry::getValue)

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.KeptServer;
+import dev.pghaadvisor.plan.RoleSubnets;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.network.EtcdEndpoint;
 import dev.pghaadvisor.plan.network.Transport;
@@ -32,6 +33,7 @@ final class Refusals {
 		Refusals all = new Refusals();
 		all.cluster(change);
 		change.sites().forEach(all::site);
+		RoleSubnets.refusal(change.then(), change.now()).ifPresent(all.found::add);
 		all.add(!settings.lowered().isEmpty() && !settings.raised().isEmpty(), "opposite",
 				String.join(", ", settings.lowered()), String.join(", ", settings.raised()));
 		return List.copyOf(all.found);

@@ -1,0 +1,6 @@
+is_gone misrouted_by_reloads 'write connections misrouted or broken in 15 reloads'
+is_gone hoarded_slots 'ended sessions that keep their slot'
+is_gone open_firewalls 'commands of nftables.service that remove the rules'
+is_gone ready_too_early 'finish says ready without a replica'
+says 'is ready' on "$any" 'cd && sh install.sh finish'
+is_gone commits_confirmed_by_a_clone 'commits that an unfinished clone confirms'

@@ -45,7 +45,10 @@ ask_member() {
 member_problems() {
 	listed=$(ctl list -f tsv 2>/dev/null) || { echo "etcd doesn't answer: start it on most of its hosts"; return; }
 	leader=$(echo "$listed" | awk -F '\t' '$4 == "Leader" { print $2 }')
-	leading=$(ask_member "$leader" /primary) || { echo "no member leads: ${cluster.single() ? "read journalctl -u patroni" : "see 'There is no leader' in OPERATIONS.md"}"; return; }
+	if [ -z "$leader" ] || ! leading=$(ask_member "$leader" /primary); then
+		echo "no member leads: ${cluster.single() ? "read journalctl -u patroni" : "see 'There is no leader' in OPERATIONS.md"}"
+		return
+	fi
 	case $leading in *'"pause": true'*) echo "maintenance mode is on, so nothing fails over: end it with patronictl resume" ;; esac
 	@if(!cluster.single())
 	for member in ${String.join(" ", cluster.names(Role.POSTGRESQL))}; do

@@ -2,6 +2,7 @@
 # Creates this cluster's passwords and certificates on your machine and copies them into each host's folder.
 #   sh prepare.sh                      create the secrets that the cluster doesn't have yet, and name them in secrets.list
 #   sh prepare.sh --from OLD_DIR       reuse the secrets from an older bundle of this cluster
+#   sh prepare.sh --moved [OPTION]     keep the secrets although every database host has a new address
 #   sh prepare.sh --recover            rebuild a lost secrets/ from the hosts' files. See SECRETS.md
 #   sh prepare.sh --rotate [NAME...]   create replacements for all passwords, or only those named. Then run rotate.yml
 #   sh prepare.sh --ca DIR             sign with your own CA. DIR/ca.key must have no passphrase. DIR/ca.crt must list the CA's
@@ -25,10 +26,12 @@ die() {
 	exit 1
 }
 
-usage="usage: sh prepare.sh [--from OLD_DIR | --recover | --rotate [NAME...] | --ca DIR | --csr | --renew | --new-ca | --use-ca | --drop-ca]"
+usage="usage: sh prepare.sh [--moved] [--from OLD_DIR | --recover | --rotate [NAME...] | --ca DIR | --csr | --renew | --new-ca | --use-ca | --drop-ca]"
 old=
 back=
 yours=
+moved=
+[ "${1:-}" != --moved ] || { moved=yes; shift; }
 verb=${1:-}
 case $verb in
 "") ;;
@@ -288,15 +291,17 @@ addresses_of() {
 	done
 }
 
-# Two clusters can have one name. This is only a note, because a cluster can also move.
-note_new_addresses() {
+# Two clusters can have one name. A cluster can also move, which only its administrator knows.
+refuse_other_hosts() {
+	[ -z "$moved" ] || return 0
 	known=$(addresses_of "${old:-.}")
 	[ -n "$known" ] || return 0
 	for address in $addresses; do
 		! echo "$known" | grep -qxF "$address" || return 0
 	done
-	printf '%s\n' "prepare.sh: note: these files reuse passwords and keys that were made for other hosts, because none of the database hosts' addresses stayed." \
-		"That is only right if this cluster replaces the earlier one. $start_anew" >&2
+	die "these passwords and keys were made for other hosts, because none of the database hosts' addresses stayed.
+$start_anew
+If this cluster has moved to these addresses, or replaces the earlier one, repeat the command as sh prepare.sh --moved${old:+ --from $old}"
 }
 
 # Recognises the procedures in the guides that delete a secret to replace it. They start in a folder that had it.
@@ -329,7 +334,7 @@ $start_anew"
 	die "this folder is world-writable, so Ansible would ignore its ansible.cfg: move the folder to your home directory"
 
 refuse_other_cluster
-note_new_addresses
+refuse_other_hosts
 [ "$verb" = --recover ] || require_listed '^[a-z]'
 
 if [ -n "$old" ]; then

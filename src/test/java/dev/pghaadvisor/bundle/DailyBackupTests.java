@@ -5,12 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
+import dev.pghaadvisor.support.Requirement;
+import dev.pghaadvisor.support.Requires;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import dev.pghaadvisor.support.Requirement;
-import dev.pghaadvisor.support.Requires;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -57,6 +56,46 @@ class DailyBackupTests {
 		assertThat(host.passes("daily 2>said")).isEqualTo(problem == null);
 		assertThat(this.folder.resolve("taken")).hasContent(taken);
 		assertThat(this.folder.resolve("said")).content().matches((problem != null) ? ".*" + problem + ".*\n" : "");
+	}
+
+	/**
+	 * The last backup starts at segment 1/FE, and timeline 2 forks inside segment 2/00.
+	 */
+	@ParameterizedTest
+	@CsvSource(textBlock = """
+			nothing,
+			000000010000000200000000,
+			0000000100000001000000FD,
+			0000000100000001000000FF, 0000000100000001000000FF
+			000000020000000200000000, 000000020000000200000000
+			history,                  00000002.history
+			""")
+	void reportsAGapSinceTheLastBackupAndClosesIt(String removed, String gap) throws IOException {
+		StandIns host = new StandIns(this.folder);
+		host.add("daily",
+				Sample.DEFAULT_SCRIPT.bundle().file("hosts/backup1/usr/local/sbin/pg-ha-daily-backup").text());
+		host.add("pgbackrest",
+				"""
+						#!/bin/sh
+						case $* in
+						*backup) touch taken ;;
+						*--output=json) echo '[{"archive":{"start":"0000000100000001000000FE"},"error":false,"timestamp":{"start":900,"stop":901}}]' ;;
+						*info) echo '    full backup: new' ;;
+						*--recurse*) printf '%%s\\n' 00000002.history a/0000000100000001000000FD-1.zst a/0000000100000001000000FE-1.zst \\
+							a/0000000100000001000000FF-1.zst a/000000010000000200000000-1.zst b/000000020000000200000000-1.zst \\
+							b/000000020000000200000001-1.zst | grep -v %s ;;
+						*repo-ls*) echo 17-1 ;;
+						*repo-get*) printf '1\\t2/A0\\tno recovery target specified\\n' ;;
+						esac
+						"""
+					.formatted(removed));
+		host.add("date", "#!/bin/sh\necho 1000");
+		assertThat(host.passes("daily check-archive")).isEqualTo(gap == null);
+		assertThat(this.folder.resolve("taken")).doesNotExist();
+		assertThat(host.passes("daily 2>said")).isEqualTo(gap == null);
+		assertThat(this.folder.resolve("taken")).exists();
+		assertThat(this.folder.resolve("said")).content().matches((gap != null) ? "(?s).*gap at " + gap + ".*" : "");
+		assertThat(host.passes("daily close-gap")).isTrue();
 	}
 
 	@ParameterizedTest

@@ -34,6 +34,14 @@ class InstallScriptTests {
 			await() { shift; said=$("$@"); }
 			""";
 
+	private static final String HEALTHY = """
+			rows=$'main\\tpg1\\th\\tLeader\\trunning\\nmain\\tpg2\\th\\tQuorum Standby\\tstreaming\\nmain\\tpg3\\th\\tQuorum Standby\\tstreaming'
+			said_by_leader='{"application_name": "pg2", "state": "streaming"}, {"application_name": "pg3", "state": "streaming"}'
+			ctl() { echo "$rows"; }; ask_member() { echo "$said_by_leader"; }; curl() { echo postgresql_write,BACKEND,0,UP,0; }
+			systemctl() { :; }; nft() { :; }; ask_etcd() { :; }; vip_is_up() { :; }; role() { :; }; backup_problems() { :; }
+			state=.; touch copied
+			""";
+
 	@TempDir
 	private Path folder;
 
@@ -55,7 +63,7 @@ class InstallScriptTests {
 	}
 
 	@Test
-	void aChangeCanOnlyAddTheDailyUnitsFiles() throws IOException {
+	void aChangeCanOnlyAddTheFilesThatEarlierReleasesLacked() throws IOException {
 		String lacking = "each_file() { $1 - - - %1$s; }; check_design %2$s; exit";
 		String timer = "/etc/systemd/system/pg-ha-backup.timer";
 		assertThat(run(Sample.DEFAULT_SCRIPT, lacking.formatted(timer, timer)).orThrow()).isEmpty();
@@ -69,6 +77,54 @@ class InstallScriptTests {
 		String pending = "role() { echo replica; }; needs_no_restart() { false; }";
 		assertThat(run(Sample.DEFAULT_SCRIPT, pending, "restart", "replica", "early").orThrow()).isEqualTo("restart\n");
 		assertThat(run(Sample.DEFAULT_SCRIPT, pending, "restart", "replica").failed()).isTrue();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			:                                                    |
+			rows=${rows/Leader/Replica}                          | no member leads
+			ask_member() { false; }                              | no member leads
+			rows=${rows/%streaming/stopped}                      | pg3 doesn't stream from pg1
+			said_by_leader=${said_by_leader/streaming/catchup}   | pg2 doesn't stream from pg1
+			rows=${rows//Quorum Standby/Replica}                 | too few replicas confirm commits
+			said_by_leader+='"pause": true'                      | maintenance mode is on
+			ctl() { false; }                                     | etcd doesn't answer
+			ask_etcd() { false; }                                | an etcd member doesn't answer
+			nft() { false; }                                     | ports on pg1 are open
+			curl() { echo postgresql_write,BACKEND,0,DOWN,0; }   | HAProxy on pg1 reaches no leader
+			""")
+	void finishAndStatusOnlyPassForAHealthyCluster(String fault, String problem) throws IOException {
+		String host = HEALTHY + fault + "\n";
+		Output status = run(Sample.DEFAULT_SCRIPT, host, "status");
+		Output finish = run(Sample.DEFAULT_SCRIPT, host, "finish");
+		assertThat(status.text()).contains((problem != null) ? problem : "main is healthy");
+		assertThat(status.failed()).isEqualTo(problem != null);
+		assertThat(finish.text().contains("pg1 is ready")).isEqualTo(problem == null);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "finish", "files", "check", "apply /etc/none", "certificates" })
+	void aCommandThatSucceedsDeletesTheCopiedSecrets(String command) throws IOException {
+		Path secret = Files.createDirectories(this.folder.resolve("pg1/etc")).resolve("patroni_env.conf");
+		Path config = Files.writeString(secret.resolveSibling("other.conf"), "");
+		Files.writeString(secret, "secret");
+		String host = HEALTHY
+				+ "create_folders() { :; }; check_change() { :; }; apply() { :; }; install_certificates() { :; }\n";
+		run(Sample.DEFAULT_SCRIPT, host + "check_secrets() { complain no; }; finish() { false; }\n",
+				command.split(" "));
+		assertThat(secret).exists();
+		run(Sample.DEFAULT_SCRIPT, host, command.split(" ")).orThrow();
+		assertThat(secret).doesNotExist();
+		assertThat(config).exists();
+	}
+
+	@Test
+	void aReloadUsesTheUnitOfTheSameChange() throws IOException {
+		String host = """
+				systemctl() { echo "$*"; }; readlink() { echo target; }; cp() { :; }; cat() { :; }; mv() { :; }; folder=.
+				apply /etc/haproxy/haproxy.cfg /etc/systemd/system/haproxy.service.d/pg-ha.conf; exit
+				""";
+		assertThat(run(Sample.DEFAULT_SCRIPT, host).orThrow()).isEqualTo("daemon-reload\nreload haproxy\n");
 	}
 
 	@Test
@@ -110,6 +166,7 @@ class InstallScriptTests {
 	void finishWaitsUntilSomeHostHasTheVipAndNeedsNoLoginShell() throws IOException {
 		String host = """
 				role() { :; }; curl() { return 7; }; systemctl() { :; }; take_first_backup() { :; }; su() { false; }
+				is_ready() { :; }; services=etcd
 				timeout() { echo "$*" >&2; }
 				ip() { case $* in neigh*) echo '%s' ;; -4*) echo '2: eth0 inet %s/24' ;; esac; }
 				find_host; finish; exit

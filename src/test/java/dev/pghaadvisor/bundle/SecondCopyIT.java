@@ -265,14 +265,16 @@ class SecondCopyIT {
 					.with(Map.of(), Map.of("hosts", hosts, "vip", "192.0.2.100/24", "backupHostAddress", "192.0.2.41"))
 					.bundle());
 		String refused = "made for other hosts";
-		assertThat(run(Sample.DEFAULT_SCRIPT, """
-				try() { if sh prepare.sh "$@" >/dev/null 2>said; then echo ready; else grep -o 'made for other hosts' said; fi; }
-				try; try
-				cp -r . ../earlier; cp -r ../moved ../next
-				(cd ../next; try --from ../one; test ! -e secrets; try --moved --from ../one; cmp secrets/replication ../one/secrets/replication)
-				cp -r ../moved/. .; try; try; try --moved; try
-				cd ../earlier; rm secrets/addresses; cp -r ../moved/. .; try
-				""").lines()).containsExactly("ready", "ready", refused, "ready", refused, refused, "ready", "ready", refused);
+		assertThat(run(Sample.DEFAULT_SCRIPT,
+				"""
+						try() { if sh prepare.sh "$@" >/dev/null 2>said; then echo ready; else grep -o 'made for other hosts' said; fi; }
+						try; try
+						cp -r . ../earlier; cp -r ../moved ../next
+						(cd ../next; try --from ../one; test ! -e secrets; try --moved --from ../one; cmp secrets/replication ../one/secrets/replication)
+						cp -r ../moved/. .; try; try; try --moved; try
+						cd ../earlier; rm secrets/addresses; cp -r ../moved/. .; try
+						""")
+			.lines()).containsExactly("ready", "ready", refused, "ready", refused, refused, "ready", "ready", refused);
 	}
 
 	private String run(Sample sample, String script) throws IOException {

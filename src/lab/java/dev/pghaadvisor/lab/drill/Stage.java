@@ -99,8 +99,10 @@ public final class Stage implements AutoCloseable {
 		this.cluster.mustBecome(this.cluster::healthy, 120, "one member leads and the others follow");
 		// With only two database hosts, there is no synchronous standby until Patroni's
 		// next loop.
-		// Under load, a replica can lag again between two questions, so the first answer counts.
-		cast.put(Target.REPLICA, List.of(this.cluster.ask(leader, "for try in $(seq 60); do pg-ha-cluster candidate 2>/dev/null && exit; sleep 1; done; pg-ha-cluster candidate")));
+		// Under load, a replica can lag again between two questions, so the first answer
+		// counts.
+		cast.put(Target.REPLICA, List.of(this.cluster.ask(leader,
+				"for try in $(seq 60); do pg-ha-cluster candidate 2>/dev/null && exit; sleep 1; done; pg-ha-cluster candidate")));
 		List<String> every = this.plan.hosts().stream().map((host) -> host.name().value()).toList();
 		cast.put(Target.EVERY_HOST, every);
 		cast.put(Target.EVERY_OTHER_HOST, every.stream().filter((name) -> !name.equals(leader)).toList());

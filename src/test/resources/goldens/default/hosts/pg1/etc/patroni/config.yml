@@ -177,6 +177,9 @@ postgresql:
   # Use half of the 1 Gbit/s between these hosts. The other half is left for etcd, replication and
   # applications.
   - max-rate: 60M
+  # With a slot, pg_basebackup would confirm commits while no replica streams, although an unfinished clone can't take
+  # over (PostgreSQL, receivelog.c, ReceiveXlogStream). The slot that Patroni keeps for this member retains the WAL.
+  - no-slot
   # pg_basebackup fails at a damaged page, which would leave a restored leader without replicas.
   # pg-ha-backup.service checks the pages of each clone instead.
   - no-verify-checksums

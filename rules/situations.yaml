@@ -240,7 +240,7 @@
   title: Five hosts that must survive two failures
   told: We have five hosts and need to survive the failure of two database hosts.
   answers: { criticality: internal, host-failures: two, hosts: five }
-  expected: { database-hosts: "3", database-host-losses: "2", entry: keepalived }
+  expected: { database-hosts: "4", database-host-losses: "2", entry: keepalived }
   because: A five-member etcd cluster keeps its quorum when two members fail.
 - id: five-nines
   title: Five nines

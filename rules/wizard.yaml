@@ -58,6 +58,8 @@
       - { when: { criticality: [internal, business, revenue, mission-critical], rpo: [seconds], hosts: [two, two-and-witness] }, then: sync }
       - { when: { criticality: [internal, business, revenue, mission-critical], rpo: [seconds], hosts: [three], sites: [two-and-witness] }, then: sync }
       - { when: { criticality: [internal, business, revenue, mission-critical], rpo: [seconds], reporting: [replica] }, then: sync }
+      # Strict mode would need a second database host in each site.
+      - { when: { criticality: [internal], rpo: [seconds], sites: [two-and-witness] }, then: sync }
       - { when: { platform: [debian-12], postgresql: [distribution, "15"], packages: [distribution] }, then: by-need }
       - { when: { hosts: [two, two-and-witness] }, then: by-need }
       - { when: { rpo: [zero], without-standby: [stop] }, then: quorum }

@@ -15,6 +15,6 @@ ExecReload=/usr/sbin/haproxy -c -q -f /etc/haproxy/haproxy.cfg
 ExecReload=-/usr/bin/python3 -c 'import socket; s = socket.socket(socket.AF_UNIX); f = open("${Haproxy.STATE}", "w"); s.settimeout(2); s.connect("${socket}"); s.sendall(b"show servers state" + bytes([10])); f.write(s.makefile().read()); f.close()'
 ExecReload=-/bin/sh -c 'chcon -t haproxy_var_run_t ${Haproxy.STATE}'
 @else
-ExecReload=-/bin/sh -c 'echo "show servers state" | curl --noproxy "*" -s -m 2 --unix-socket ${socket} telnet://localhost >${Haproxy.STATE}'
+ExecReload=-/bin/sh -c "echo show servers state | curl --noproxy '*' -s -m 2 --unix-socket ${socket} telnet://localhost >${Haproxy.STATE}"
 @endif
 ExecReload=/bin/kill -USR2 $MAINPID

@@ -62,7 +62,9 @@ class RequirementsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "'', replication=strict&monitoring=prometheus&without-standby=stop",
-			"criticality=internal, replication=by-need&monitoring=none",
+			"criticality=internal, replication=strict&monitoring=none", "criticality=lab, replication=by-need",
+			"criticality=internal&rpo=minutes, replication=by-need",
+			"criticality=internal&hosts=two-and-witness, replication=sync",
 			"criticality=internal&rpo=zero, replication=quorum&without-standby=stop",
 			"platform=debian-12&rpo=zero, replication=by-need&without-standby=stop", "sites=three, replication=strict",
 			"workload=small, connections=under-100&write-load=low", "network=aws, backups=s3" })

@@ -80,12 +80,13 @@ class ClientSettingsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "criticality=lab, extensions temp-files", "criticality=lab&pooler=session, extensions temp-files",
-			"criticality=lab&pooler=transaction, shared-sessions extensions temp-files",
-			"read-scaling=now&hosts=three, cancels conflicts quiet-sessions extensions temp-files",
-			"read-scaling=now&hosts=two-and-witness, conflicts quiet-sessions extensions temp-files",
-			"read-scaling=now&criticality=internal&network=aws, cancels conflicts extensions temp-files",
-			"read-scaling=now&criticality=internal&drivers=multi-host, conflicts extensions temp-files" })
+	@CsvSource({ "criticality=lab&hosts=one, extensions temp-files", "criticality=lab, unlogged extensions temp-files",
+			"criticality=lab&pooler=session, unlogged extensions temp-files",
+			"criticality=lab&pooler=transaction, unlogged shared-sessions extensions temp-files",
+			"read-scaling=now&hosts=three, unlogged cancels conflicts quiet-sessions extensions temp-files",
+			"read-scaling=now&hosts=two-and-witness, unlogged conflicts quiet-sessions extensions temp-files",
+			"read-scaling=now&criticality=internal&network=aws, unlogged cancels conflicts extensions temp-files",
+			"read-scaling=now&criticality=internal&drivers=multi-host, unlogged conflicts extensions temp-files" })
 	void onlyTheDifferencesOfThisClusterAreListed(String answers, String points) {
 		assertThat(settings(answers, Map.of()).differences()).map((point) -> point.key().replace("connect.", ""))
 			.containsExactly(points.split(" "));
@@ -105,7 +106,7 @@ class ClientSettingsTests {
 	@Test
 	void bothZipsListTheDifferencesAndKeepQuietSessions() {
 		for (Sample sample : List.of(Sample.DEFAULT, Sample.DEFAULT_SCRIPT)) {
-			assertThat(ClientSettings.of(sample.plan()).differences()).hasSize(5)
+			assertThat(ClientSettings.of(sample.plan()).differences()).hasSize(6)
 				.allSatisfy((point) -> assertThat(sample.bundle().file("CONNECT.md").text())
 					.contains("\n- " + point.english() + "\n"));
 			assertThat(sample.bundle().file("hosts/pg1/etc/haproxy/haproxy.cfg").text()).contains("timeout client 24d",

@@ -62,7 +62,7 @@ class SmallZipTests {
 	void theSimpleDesignHasFewFiles() {
 		Bundle bundle = WRITER.bundle(small(consult("criticality", "lab")));
 		assertThat(bundle.name()).isEqualTo("main-simple-configs");
-		assertThat(bundle.files().keySet()).hasSizeLessThanOrEqualTo(48)
+		assertThat(bundle.files().keySet()).hasSizeLessThanOrEqualTo(51)
 			.contains("README.md", "prepare.sh", "report.html", "hosts/pg3/etc/patroni/config.yml");
 		assertThat(bundle.file("hosts/pg1/etc/patroni/config.yml")
 			.text()

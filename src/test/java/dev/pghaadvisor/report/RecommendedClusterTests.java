@@ -33,8 +33,9 @@ class RecommendedClusterTests {
 			criticality=internal&sites=two&hosts=two&team=dba-on-call | simple-1 | 3 | hosts=two
 			criticality=mission-critical&platform=debian-12 | full-3 | 4 | replication=sync
 			criticality=mission-critical&sites=two-and-witness | full-4w | 6 | replication=strict
-			criticality=internal&availability=99.99&team=dba-on-call | full-3 | 4 | replication=by-need
-			criticality=internal&host-failures=two | simple-3db_etcd-2etcd | 5 | backups=witness
+			criticality=internal&availability=99.99&team=dba-on-call | full-3 | 4 | replication=strict
+			criticality=internal&host-failures=two | simple-4w | 5 | replication=strict
+			criticality=internal&host-failures=two&rpo=minutes | simple-3db_etcd-2etcd | 5 | backups=witness
 			write-load=heavy | full-3 | 4 | replication=strict
 			without-standby=continue | full-3 | 4 | replication=sync
 			read-scaling=now&work=mixed | full-3 | 4 | read-age=reports
@@ -79,7 +80,8 @@ class RecommendedClusterTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "criticality=internal&hosts=two-and-witness", "hosts=two-and-witness&rpo=zero" })
+	@ValueSource(strings = { "criticality=internal&hosts=two-and-witness&replication=by-need",
+			"hosts=two-and-witness&rpo=zero" })
 	void aWitnessLayoutsFixForDataLossMissesNothing(String query) {
 		assertThat(consult(new Brief(view(consult(query, Map.of()))).furtherRisks().get(0).fix().query(), Map.of())
 			.missed()).isZero();

@@ -54,7 +54,8 @@ class EarlierReleaseTests {
 			.extractingPath("$.notices")
 			.asArray()
 			.containsExactly(
-					"encryption is plain, as in the release that wrote this answers.yaml. That release didn't ask this question.");
+					"encryption is plain, as in the release that wrote this answers.yaml. That release didn't ask this question.",
+					"The files keep your replication mode, although we now suggest quorum commit. To opt in, set the answer replication: strict.");
 		byte[] zip = ask("/api/v1/bundle.zip", file()).getResponse().getContentAsByteArray();
 		assertThat(config(zip)).contains("scope: \"tickets\"").doesNotContain("https", "certfile");
 	}

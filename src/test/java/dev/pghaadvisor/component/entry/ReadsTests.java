@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.bundle.Sample;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Reads;
@@ -64,7 +65,16 @@ class ReadsTests {
 	void readsGoToTheLeaderOnlyOnRequest() {
 		assertThat(config(plan(Map.of("read-fallback", "leader"))))
 			.contains("    use_backend postgresql_write if { nbsrv(postgresql_read) eq 0 }\n");
-		assertThat(config(plan(Map.of()))).doesNotContain("use_backend");
+		assertThat(config(plan(Map.of()))).doesNotContain("use_backend postgresql_write");
+	}
+
+	@Test
+	void onlyAClusterThatReadsFromReplicasChecksWhichOfThemStream() {
+		assertThat(config(plan(Map.of("read-fallback", "leader")))).containsSubsequence(
+				"use_backend postgresql_streaming if { nbsrv(postgresql_streaming) gt 0 }",
+				"use_backend postgresql_write", "backend postgresql_streaming",
+				"http-check expect error-status L7OKC string '\"replication_state\": \"streaming\"'");
+		assertThat(config(Sample.DEFAULT.plan())).doesNotContain("postgresql_streaming");
 	}
 
 	@ParameterizedTest

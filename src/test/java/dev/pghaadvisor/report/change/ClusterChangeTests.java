@@ -34,10 +34,10 @@ class ClusterChangeTests {
 
 	private static final Advisor ADVISOR = new Advisor(RuleBook.bundled(), Measurements.of(Map.of()));
 
-	private static final Installed RUNNING = Installed
-		.of(Advised.of(ADVISOR, new ClusterRequest(Map.of("criticality", "internal"), Map.of(), null))
-			.recommendation()
-			.plan());
+	private static final Installed RUNNING = Installed.of(Advised
+		.of(ADVISOR, new ClusterRequest(Map.of("criticality", "internal", "replication", "by-need"), Map.of(), null))
+		.recommendation()
+		.plan());
 
 	@Test
 	void everyQuestionAndFieldHasAnEffect() {

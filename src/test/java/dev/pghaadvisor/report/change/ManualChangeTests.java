@@ -70,6 +70,24 @@ class ManualChangeTests {
 		assertThat(commandsWithout("pg1/.*/pg-ha-pgbackrest")).isEmpty();
 	}
 
+	@Test
+	void aPreloadedLibraryOnlyGetsCommandsIfItNeedsNoPackage() {
+		assertThat(commandsToPreload("pg_stat_statements")).singleElement()
+			.asString()
+			.containsSubsequence(" apply /etc/patroni/patroni.yml", " set ", "pg_stat_statements", " restart replica",
+					" restart leader");
+		assertThat(commandsToPreload("pg_cron")).isEmpty();
+	}
+
+	private static List<String> commandsToPreload(String library) {
+		return Changes.between(ADVISOR, Installed.of(ADVISOR.consult(Map.of("platform", "rhel-9"), Map.of()).plan()),
+				ADVISOR
+					.consult(Map.of("platform", "rhel-9", "extensions", "preloaded"),
+							Map.of("preloadLibraries", List.of(library)))
+					.plan())
+			.commands();
+	}
+
 	private static List<String> commandsWithout(String files) {
 		Installed today = Installed
 			.of(ADVISOR.consult(Map.of("platform", "rhel-9", "backups", "host"), Map.of()).plan());

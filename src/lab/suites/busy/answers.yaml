@@ -2,6 +2,7 @@
 # Replication is asynchronous, so that electing the wrong member loses commits.
 answers:
   criticality: internal
+  replication: by-need
   rto: 30s
   rpo: seconds
   pooler: transaction

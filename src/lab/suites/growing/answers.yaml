@@ -1,6 +1,7 @@
 # Changes the settings, design and hosts of an earlier release's cluster.
 answers:
   criticality: internal
+  replication: by-need
   rto: 30s
   rpo: seconds
   pooler: transaction

@@ -1,6 +1,7 @@
 # Runs MediaWiki on the full design through switchovers and power losses.
 answers:
   criticality: internal
+  replication: by-need
   rto: 60s
   read-scaling: now
   hosts: three

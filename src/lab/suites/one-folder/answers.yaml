@@ -1,6 +1,7 @@
 # Changes a simple cluster five times in one folder, with the printed commands, and compares each preview with what happened.
 answers:
   criticality: internal
+  replication: by-need
   rto: 30s
   rpo: seconds
   workload: medium

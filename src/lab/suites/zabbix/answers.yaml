@@ -1,6 +1,7 @@
 # Runs Zabbix on the simple design through switchovers and power losses.
 answers:
   criticality: internal
+  replication: by-need
   workload: small
   connections: under-100
   rto: minutes

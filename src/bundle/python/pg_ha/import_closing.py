@@ -69,7 +69,7 @@ def require_closed(source: Server, databases: list[str]) -> None:
     if roles := source.column(ADMITTED, databases):
         raise Failure(
             f"{listed(roles)} can still connect to the source. If they are members of the import's role, put another "
-            "administrator's login in secrets/source. Otherwise, make the import's role a member of the databases' owners."
+            "administrator's login in secrets/source. Otherwise, grant the databases' owners to the import's role."
         )
     if roles := source.column(CONNECTED, databases, NAME):
         raise Failure(f"{listed(roles)} can still write to the source. Stop those sessions and their pooler.")

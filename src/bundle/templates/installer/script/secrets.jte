@@ -17,7 +17,7 @@ ${cluster.byHost("installer/script/secret_paths")}
 delete_copied_secrets() {
 	if [ "$folder" = "./$host" ]; then
 		for file in $(list_secrets); do rm -f "$folder$file"; done
-	else
+	elif [ "$verb" != files ]; then
 		note "$PWD has the passwords and keys of every host. Keep that folder on your own machine, and delete it here"
 	fi
 }

@@ -1,6 +1,1 @@
-unzip -q ~/resources/releases/bundle-previous-script.zip -d ~/earlier
-cd ~/earlier/*/
-prepare
-cp -r secrets ~/new/*/
-script_everywhere
-script_everywhere finish
+install_release bundle-previous-script.zip

@@ -8,6 +8,16 @@ script_everywhere() {
 	for job in "${jobs[@]}"; do wait "$job"; done
 }
 
+# install_release ZIP: installs an earlier release from ~/earlier.
+install_release() {
+	unzip -q ~/resources/releases/"$1" -d ~/earlier
+	cd ~/earlier/*/
+	prepare
+	cp -r secrets ~/new/*/
+	script_everywhere
+	script_everywhere finish
+}
+
 # regenerate NAME: runs bundle in that folder, and saves the commands that it prints.
 regenerate() {
 	lab update "$1"

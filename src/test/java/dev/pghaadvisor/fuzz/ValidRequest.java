@@ -13,8 +13,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.bundle.Pairwise;
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.component.Components;
@@ -64,7 +66,19 @@ record ValidRequest(Map<String, String> answers, Map<String, Object> inventory) 
 
 	static ValidRequest of(RandomGenerator random) {
 		Map<String, String> answers = ANSWERS.get(random.nextInt(ANSWERS.size()));
-		return new ValidRequest(new LinkedHashMap<>(answers), new Writer(random).inventory(Shape.of(advice(answers))));
+		Map<String, Object> inventory = new Writer(random).inventory(Shape.of(advice(answers)));
+		Map<String, Object> plain = withoutRoleSubnets(inventory);
+		boolean refusesSubnets = Recommendations.ADVISOR.evaluate(answers, plain).plan().haproxy() != null;
+		return new ValidRequest(new LinkedHashMap<>(answers), refusesSubnets ? plain : inventory);
+	}
+
+	private static Map<String, Object> withoutRoleSubnets(Map<String, Object> inventory) {
+		Map<String, Object> plain = new LinkedHashMap<>(inventory);
+		plain.put("databaseRoles",
+				((List<?>) inventory.get("databaseRoles")).stream()
+					.map((role) -> role.toString().replaceAll(" [0-9.]+/[0-9]+", ""))
+					.collect(Collectors.toCollection(ArrayList::new)));
+		return plain;
 	}
 
 	private static Advice advice(Map<String, String> answers) {

@@ -9,6 +9,7 @@ import dev.pghaadvisor.bundle.HostFiles;
 import dev.pghaadvisor.bundle.view.HostView;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.PreloadedLibraries;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.Library;
@@ -30,7 +31,7 @@ public final class Extensions implements Component {
 	 * asked for extensions.
 	 */
 	public static List<String> names(ClusterPlan plan) {
-		return plan.advice().settings().value(PostgresSettings.PRELOAD) ? names(plan.inventory()) : List.of();
+		return new PreloadedLibraries(plan).names();
 	}
 
 	/** Returns whether the hosts get TimescaleDB without its licensed features. */
@@ -39,20 +40,6 @@ public final class Extensions implements Component {
 			.get(InventoryFields.PRELOAD_LIBRARIES)
 			.stream()
 			.anyMatch(Library::isApacheTimescale);
-	}
-
-	/** Returns whether a change preloads a library whose package the hosts lack. */
-	public static boolean needsPackages(ClusterPlan running, ClusterPlan wanted) {
-		return !packages(running).containsAll(packages(wanted));
-	}
-
-	private static List<String> packages(ClusterPlan plan) {
-		return names(plan).isEmpty() ? List.of()
-				: plan.inventory()
-					.get(InventoryFields.PRELOAD_LIBRARIES)
-					.stream()
-					.flatMap((library) -> library.packageFor(plan.shape().platform()).stream())
-					.toList();
 	}
 
 	private static List<String> names(Inventory inventory) {

@@ -15,9 +15,9 @@ import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import dev.pghaadvisor.bundle.ChangeCommands;
 import dev.pghaadvisor.bundle.view.Ssh;
-import dev.pghaadvisor.component.addons.Extensions;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
+import dev.pghaadvisor.plan.PreloadedLibraries;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.Role;
@@ -104,7 +104,7 @@ final class ManualChange {
 							.of(InventoryFields.S3_BUCKET, InventoryFields.S3_ENDPOINT,
 									InventoryFields.EXTENSION_PACKAGES, InventoryFields.LOGICAL_SLOTS)
 							.anyMatch(this::differs)
-						|| Extensions.needsPackages(this.change.then(), this.change.now()));
+						|| new PreloadedLibraries(this.change.now()).needPackagesBeyond(this.change.then()));
 		dangers.put("files", this.files.stream().anyMatch((path) -> !canApply(path)));
 		return dangers.entrySet()
 			.stream()
@@ -161,7 +161,7 @@ final class ManualChange {
 		steps.put("old-rules", fromEveryState().anyMatch((one) -> !one.withOtherRules().isEmpty()));
 		steps.put("new-host", !this.change.added().isEmpty());
 		steps.put("roles", differs(InventoryFields.DATABASE_ROLES));
-		steps.put("extension", !Extensions.names(this.change.then()).containsAll(Extensions.names(this.change.now())));
+		steps.put("extension", new PreloadedLibraries(this.change.now()).goBeyond(this.change.then()));
 		return steps.entrySet()
 			.stream()
 			.filter(Map.Entry::getValue)

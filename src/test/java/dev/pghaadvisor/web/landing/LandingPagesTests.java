@@ -123,7 +123,7 @@ class LandingPagesTests {
 		String path = Forms
 			.create(this.mvc, "addresses", "with", "availability", "99.99", "cluster", "orders", "vip", "192.0.2.77/24",
 					"applicationCidrs", "198.51.100.0/24, 203.0.113.0/24", "databaseRoles",
-					"billing billing=owner\r\n\r\nanalyst app 192.0.2.0/25")
+					"billing billing=owner\r\n\r\nanalyst app")
 			.getResponse()
 			.getHeader(HttpHeaders.LOCATION);
 		byte[] file = this.mvc.get().uri(path + "/files/answers.yaml").exchange().getResponse().getContentAsByteArray();
@@ -131,9 +131,15 @@ class LandingPagesTests {
 			.bodyText()
 			.contains("<option value=\"99.99\" selected", "name=\"cluster\" value=\"orders\"",
 					"value=\"192.0.2.77/24\"", "value=\"198.51.100.0/24, 203.0.113.0/24\"",
-					">billing billing=owner\nanalyst app=read 192.0.2.0/25</textarea>")
+					">billing billing=owner\nanalyst app=read</textarea>")
 			.contains("Get the files</h1>")
 			.doesNotContain("is invalid", "are invalid");
+	}
+
+	@Test
+	void theFormRefusesARolesSubnetBehindHaproxy() {
+		assertThat(Forms.create(this.mvc, "addresses", "with", "databaseRoles", "analyst app 192.0.2.0/25")).bodyText()
+			.contains("restrict analyst to 192.0.2.0/25");
 	}
 
 	@ParameterizedTest

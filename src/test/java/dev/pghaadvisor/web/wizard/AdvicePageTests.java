@@ -35,7 +35,7 @@ class AdvicePageTests {
 
 	@Test
 	void eachSuggestedChangeLinksToItsAdviceAndEachReasonToItsRule() {
-		assertThat(this.mvc.get().uri("/advice?criticality=internal")).bodyText()
+		assertThat(this.mvc.get().uri("/advice?criticality=internal&replication=by-need")).bodyText()
 			.containsPattern(
 					"value=\"/advice\\?[a-z=&;0-9.-]*criticality=internal[^\"]*\"[^>]*>Use a synchronous replica</button>");
 		assertThat(this.mvc.get().uri("/advice/details?criticality=internal")).bodyText()

@@ -9,6 +9,7 @@ import dev.pghaadvisor.bundle.HostFiles;
 import dev.pghaadvisor.bundle.view.HostView;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Phase;
+import dev.pghaadvisor.plan.PreloadedLibraries;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.Library;
@@ -30,7 +31,7 @@ public final class Extensions implements Component {
 	 * asked for extensions.
 	 */
 	public static List<String> names(ClusterPlan plan) {
-		return plan.advice().settings().value(PostgresSettings.PRELOAD) ? names(plan.inventory()) : List.of();
+		return new PreloadedLibraries(plan).names();
 	}
 
 	/** Returns whether the hosts get TimescaleDB without its licensed features. */

@@ -1,0 +1,3 @@
+install_release bundle-unguarded-script.zip
+within 240 whole
+mark 0

@@ -61,7 +61,7 @@
 - id: a-balancer-needs-no-router
   when: { network: [aws, azure, gcp, other-cloud], drivers: [single-host, unknown] }
   then: { suffice: simple }
-  lead: Your cloud has a load balancer, which already does HAProxy's main job.
+  lead: Your cloud's load balancer can do HAProxy's main job.
   because: Your cloud's load balancer can query Patroni to find the leader, so you can do without another proxy.
   sources: [patroni-rest-api, judgement]
 - id: own-balancer-needs-no-router

@@ -26,11 +26,11 @@ rules:
     sources: [prometheus]
   - id: monitoring-by-hand
     when: { failover: [automatic], monitoring: [none], criticality: [business, revenue, mission-critical] }
-    then: { warn: { message: "Not included: alerts for a failed replica or a full disk.", change: "Choose the files for Prometheus, or set up your own checks.", harm: serious, fix: { monitoring: prometheus } } }
+    then: { warn: { message: "Not included: alerts for a failed replica or a full disk.", change: "Set up your own checks. For Debian and Ubuntu, we can generate them for Prometheus.", harm: serious, fix: { monitoring: prometheus } } }
     because: The cluster survives the first failure silently. Without an alert, you find out when a second failure takes it down.
     sources: [judgement]
   - id: server-monitoring-by-hand
     when: { failover: [manual], monitoring: [none], criticality: [business, revenue, mission-critical] }
-    then: { warn: { message: "Not included: alerts for a failed server or a full disk.", change: "Choose the files for Prometheus, or set up your own checks.", harm: serious, fix: { monitoring: prometheus } } }
+    then: { warn: { message: "Not included: alerts for a failed server or a full disk.", change: "Set up your own checks. For Debian and Ubuntu, we can generate them for Prometheus.", harm: serious, fix: { monitoring: prometheus } } }
     because: No host takes over automatically, so an outage lasts until a person notices it.
     sources: [judgement]

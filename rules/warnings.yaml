@@ -72,12 +72,12 @@
   sources: [openstack-address-pairs, keepalived]
 - id: one-replica-only
   when: { failover: [automatic], hosts: [two-and-witness] }
-  then: { warn: { message: "You only have one replica, so losing a database host leaves one copy of the data.", change: "Replace a failed host immediately, or make the witness a third database host.", harm: serious, fix: { hosts: three } } }
-  because: The witness runs no database. Until the failed host is back and fully in sync, another failure will cause an outage. If the last host's disk fails, only a backup can bring the data back.
+  then: { warn: { message: "You only have one replica, so losing a database host leaves the cluster one copy of the data.", change: "Replace a failed host immediately, or make the witness a third database host.", harm: serious, fix: { hosts: three } } }
+  because: The witness runs no database.
   sources: [etcd-faq, judgement]
 - id: one-replica-beside-your-etcd
   when: { failover: [automatic], hosts: [two], etcd: [existing] }
-  then: { warn: { message: "You only have one replica, so losing a database host leaves one copy of the data.", change: "Replace a failed host immediately, or add a third one.", harm: serious } }
+  then: { warn: { message: "You only have one replica, so losing a database host leaves the cluster one copy of the data.", change: "Replace a failed host immediately, or add a third one.", harm: serious } }
   because: Your etcd only votes.
   sources: [judgement]
 - id: etcd-beside-heavy-writes
@@ -124,7 +124,7 @@
   sources: [patroni-multi-dc]
 - id: one-replica-in-the-other-site
   when: { sites: [two-and-witness], hosts: [three] }
-  then: { warn: { message: "You only have one replica, so losing a database host leaves one copy of the data.", change: "With five hosts, each data centre has two copies.", harm: serious, fix: { hosts: five } } }
+  then: { warn: { message: "You only have one replica, so losing a database host leaves the cluster one copy of the data.", change: "With five hosts, each data centre has two copies.", harm: serious, fix: { hosts: five } } }
   because: The witness runs no database.
   sources: [etcd-faq]
 - id: witness-site-only-votes
@@ -146,7 +146,7 @@
 - id: shared-hardware-is-one-failure
   when: { failover: [automatic], failure-domains: [shared] }
   then: { suggest: { message: "Your hosts share hardware, so they can fail together.", change: "Spread the hosts across hypervisors, racks and storage, and keep them apart with anti-affinity rules.", fix: { failure-domains: separate } } }
-  because: Three virtual machines on one hypervisor are one failure domain. If that hypervisor fails, you lose the quorum and every copy of the data. Neither design survives such a failure.
+  because: Three virtual machines on one hypervisor are one failure domain. If that hypervisor fails, you lose the quorum and every copy in that cluster. Neither design survives such a failure.
   sources: [judgement]
 - id: unknown-hardware-may-be-shared
   when: { failover: [automatic], failure-domains: [unknown], sites: [one, two, distant] }
@@ -383,7 +383,7 @@
   only-with-playbooks: true
   when: { design: [simple], failover: [manual], hosts: [two], etcd: [none], sites: [one, two, two-and-witness, three], criticality: [revenue, mission-critical], rto: [60s, 45s, 30s] }
   then: { suggest: { message: "Add a small witness as the third host.", change: "Any small machine on separate hardware will do. Then choose “Two plus witness”. Without a witness, someone has to run promote.yml after a failure.", fix: { hosts: two-and-witness } } }
-  because: Downtime costs you money, and a manual failover would exceed your outage limit.
+  because: Downtime costs you money, and a manual failover takes minutes or hours.
   sources: [etcd-faq, judgement]
 - id: two-servers-promote-manually
   repeats: rto
@@ -486,7 +486,7 @@
 - id: strict-sla-needs-people
   denies: availability
   when: { failover: [automatic], availability: ["99.99", "99.999", "99.95"], team: [none] }
-  then: { suggest: { message: "No design can meet your availability target with no one on call.", change: "Put someone in charge of the cluster, or use a managed service.", fix: { team: generalist } } }
+  then: { suggest: { message: "No design reaches 99.9% availability with no one on call.", change: "Put someone in charge of the cluster, or use a managed service.", fix: { team: generalist } } }
   because: A full disk, a failed replica or a lost quorum requires manual intervention.
   sources: [judgement]
 - id: one-zone-is-one-failure
@@ -502,6 +502,6 @@
 - id: important-clusters-need-people
   denies: availability
   when: { failover: [automatic], criticality: [business, revenue, mission-critical], team: [none], availability: ["99.9"], network: [same-l2, routed, other-cloud, openstack] }
-  then: { suggest: { message: "No design can meet your availability target with no one on call.", change: "Put someone in charge of the cluster, or use a managed service.", fix: { team: generalist } } }
+  then: { suggest: { message: "No design reaches 99.9% availability with no one on call.", change: "Put someone in charge of the cluster, or use a managed service.", fix: { team: generalist } } }
   because: A full disk, a failed replica or a lost quorum requires manual intervention.
   sources: [judgement]

@@ -12,6 +12,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Nodes;
@@ -49,7 +50,7 @@ final class OtherDesign {
 				&& cluster.plan().advice().answers().is("network", "routed")) {
 			return Optional.empty();
 		}
-		return Optional.of(assess(cluster, nodes, others, cluster.facts().synchronous()));
+		return Optional.of(assess(cluster, nodes, others, cluster.facts().synchronous(), own.addOns()));
 	}
 
 	/** The link keeps the hosts that the user has entered. */
@@ -58,13 +59,15 @@ final class OtherDesign {
 		if (!cluster.plan().inventory().isExample()) {
 			nodes = Sizes.forHosts(linked.advice(), nodes.design(), nodes, cluster.plan().hosts().size()).orElse(nodes);
 		}
-		return assess(cluster, nodes, linked.advice().settings(), linked.synchronous());
+		// With other hosts, the backups can move to a witness.
+		AddOns addOns = (nodes.equals(linked.shape().nodes()) ? linked.shape() : cluster.shape()).addOns();
+		return assess(cluster, nodes, linked.advice().settings(), linked.synchronous(), addOns);
 	}
 
-	private static Assessment assess(Assessment cluster, Nodes nodes, Settings settings, Synchronous mode) {
+	private static Assessment assess(Assessment cluster, Nodes nodes, Settings settings, Synchronous mode,
+			AddOns addOns) {
 		Shape own = cluster.shape();
-		Shape shape = new Shape(nodes, settings.value(ClientAccess.CHOICE), own.platform(), own.placement(),
-				own.addOns());
+		Shape shape = new Shape(nodes, settings.value(ClientAccess.CHOICE), own.platform(), own.placement(), addOns);
 		return cluster.on(ClusterFacts.of(shape, PatroniTimers.of(settings), mode,
 				settings.value(PostgresSettings.REPLICATION_TIMEOUT), cluster.facts().probes()));
 	}

@@ -112,7 +112,7 @@ final class Remedies {
 			}
 		}
 		if (question.equals("sites") && this.answers.is("sites", "two", "distant")
-				&& this.plan.shape().platform().enterpriseLinux()) {
+				&& this.plan.shape().platform().enterpriseLinux() && !this.answers.is("hosts", "one")) {
 			// Few users can switch their system, so this is no offer.
 			return Optional.of(new Remedy(Message.of("unused-standby.platform.change"), Map.of(), List.of()));
 		}

@@ -14,6 +14,7 @@ import dev.pghaadvisor.advice.layout.Subject;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.outage.OutageBound;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
@@ -274,6 +275,9 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 			.filter((one) -> this.now.warnings()
 				.stream()
 				.noneMatch((old) -> old.rule().equals(one.rule()) || old.message().equals(one.message())))
+			// A standby site that stays adds no risk, whichever rule names it.
+			.filter((one) -> !(OtherSite.of(plan()).isPresent() && one.answers().containsKey("sites")
+					&& OtherSite.of(then.trial().sketch()).isPresent()))
 			.filter((one) -> this.current.meets("rto")
 					|| !this.book.traits(one.rule()).denies().equals(Optional.of("rto")));
 	}

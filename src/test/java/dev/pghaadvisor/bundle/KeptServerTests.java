@@ -102,7 +102,7 @@ class KeptServerTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "backups=own, '', 3, {order.can-keep}", "backups=own, pg1, 2, {order.kept}",
+	@CsvSource({ "backups=own, '', 3, {order.for-our-size:500}", "backups=own, pg1, 2, {order.kept}",
 			"hosts=two, pg2, 1, {order.kept}" })
 	void onlyNewMachinesAreOrdered(String answers, String kept, int databases, @Worded String note) {
 		Decision decision = new ReportWriter(ADVISOR).view(consult(answers, kept)).decision();

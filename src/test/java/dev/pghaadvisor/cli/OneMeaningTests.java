@@ -268,19 +268,16 @@ class OneMeaningTests {
 		Map<String, Object> request = Map.of("answers", Map.of("hosts", "one"));
 
 		assertThat(outline(post("advice", request))).contains("rto consequence").doesNotContain("missed");
-		assertThat(this.mvc.get().uri("/api/v1/reports/" + post("reports", request).path("token").asString()))
-			.bodyText()
-			.contains("\"status\":\"consequence\"");
 	}
 
 	@Test
-	void anUnmetTargetCountsWhetherItWasStatedOrAssumed() {
+	void anUnmetTargetOnlyCountsIfItWasStated() {
 		assertThat(this.mvc.get().uri("/advice?availability=99.9&team=none")).bodyText()
-			.contains(said("decision.score", 5, 6))
-			.doesNotContain(said("decision.both-meet"), "gives up");
+			.contains(said("decision.score", 0, 1), "Missed:")
+			.doesNotContain(said("decision.as-good"));
 		assertThat(this.mvc.get().uri("/advice?team=none")).bodyText()
-			.contains(said("decision.score", 5, 6), "Missed:")
-			.doesNotContain(said("decision.both-meet"));
+			.contains("No design reaches 99.9%")
+			.doesNotContain("Missed:", said("decision.as-good"));
 		assertThat(this.mvc.get().uri("/advice?availability=99.9&sites=one&preselected=sites"))
 			.hasRedirectedUrl("/advice?availability=99.9");
 	}

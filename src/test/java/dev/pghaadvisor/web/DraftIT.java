@@ -43,7 +43,7 @@ class DraftIT extends BrowserTest {
 			edit.accept(page);
 			page.locator("#get-files").waitFor();
 		}
-		List<String> shown = page.locator(CLUSTER).allTextContents();
+		List<String> shown = cluster(page);
 		assertThat(String.join(" ", shown)).contains("simple design", "vm1", subnet + "10", "Missed");
 		String availability = page.locator(".answer .missed .value").textContent();
 
@@ -63,7 +63,7 @@ class DraftIT extends BrowserTest {
 
 		create(page);
 		page.waitForURL("**/r/*");
-		assertThat(page.locator(CLUSTER).allTextContents()).containsExactlyInAnyOrderElementsOf(shown);
+		assertThat(cluster(page)).containsExactlyInAnyOrderElementsOf(shown);
 		assertThat(page.request().get(page.url() + "/files/SHA256SUMS").text()).isEqualTo(full.get("SHA256SUMS"));
 	}
 
@@ -79,7 +79,7 @@ class DraftIT extends BrowserTest {
 		typeHosts(page, "10.9.0.");
 		enterHosts(page);
 		assertThat(download(page, "#zip-full").get("answers.yaml"))
-			.contains("replication: strict", "backups: host", "databaseMemoryGb: 64", "rto: 60s", "- 10.9.0.0/24")
+			.contains("replication: strict", "backups: host", "databaseMemoryGb: 48", "rto: 60s", "- 10.9.0.0/24")
 			.doesNotContain("10.8.0.");
 	}
 
@@ -104,6 +104,13 @@ class DraftIT extends BrowserTest {
 		// No change event, because leaving the page would abort its live update.
 		page.locator("#" + option).evaluate("(radio) => { radio.checked = true; }");
 		page.getByText("Show the recommendation").click();
+	}
+
+	/**
+	 * A stored page has text where a live one has a button, with other spaces around it.
+	 */
+	private static List<String> cluster(Page page) {
+		return page.locator(CLUSTER).allTextContents().stream().map((text) -> text.replaceAll("\\s+", " ")).toList();
 	}
 
 	private static void typeSize(Page page, String gigabytes) {

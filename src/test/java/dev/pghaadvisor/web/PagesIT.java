@@ -82,12 +82,12 @@ class PagesIT extends BrowserTest {
 			submit(page);
 		}));
 		pages.put("report", at("/advice").andThen(PagesIT::submit).andThen(PagesIT::openDetails));
-		pages.put("details", NOTHING.andThen((page) -> page.click("#details a")).andThen(PagesIT::openDetails));
+		pages.put("details", NOTHING.andThen((page) -> page.click("#to-details")).andThen(PagesIT::openDetails));
 		pages.put("manual", at("/manual/simple-or-full.md"));
 		pages.put("not-found", at("/nowhere"));
 		pages.put("gone", at(SIMPLE).andThen(PagesIT::submit).andThen((page) -> {
 			page.getByText("Delete this report").click();
-			page.locator("button.danger").click();
+			page.locator(".delete button").click();
 			page.waitForLoadState();
 		}));
 		pages.put("rules", at("/rules"));

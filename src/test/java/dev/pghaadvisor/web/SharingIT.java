@@ -95,7 +95,7 @@ class SharingIT extends BrowserTest {
 	@Test
 	void yourReportsKeepYourOwnMarkRevisionsAndOutliveAFailedDeletion() {
 		Page page = open(desktop());
-		page.navigate("/advice");
+		page.navigate("/advice?rpo=zero");
 		shareFromHere(page);
 		String first = page.url();
 		page.evaluate("localStorage.reports = JSON.stringify([...Array(20).keys()]"

@@ -144,7 +144,7 @@ class WizardIT extends BrowserTest {
 		assertThat(response.headerValue("x-robots-tag")).contains("noindex");
 		assertThat(reader.getByText("Delete this report").count()).isZero();
 		owner.getByText("Delete this report").click();
-		owner.locator("button.danger").click();
+		owner.locator(".delete button").click();
 		assertThat(owner.locator("h1").textContent()).contains("deleted");
 		assertThat(reader.navigate(path).status()).isEqualTo(410);
 	}

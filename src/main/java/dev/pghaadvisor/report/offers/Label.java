@@ -56,7 +56,8 @@ record Label(Recommendation now, Result result) {
 		}
 		ClusterPlan plan = this.now.plan();
 		Nodes before = (plan != null) ? plan.shape().nodes() : null;
-		if (before == null || before.databases() != after.databases()) {
+		boolean ownLayers = after.dedicated(Role.HAPROXY) > 0 || !after.etcdOnDatabaseHosts();
+		if (before == null || before.databases() != after.databases() && !ownLayers) {
 			return after.hasWitness() && after.databases() == 2 ? Message.of("action.pair")
 					: Message.of("action.databases", after.databases());
 		}

@@ -259,10 +259,15 @@ final class DecisionEffects {
 		}
 		String key = switch (decision.choice()) {
 			case "none" -> "unused";
-			case "server" -> oneSite ? "spare-server" : "server";
+			case "server" -> oneSite ? "spare-server" : standbyServer();
 			default -> decision.choice();
 		};
 		say("sites", "sites." + key, hosts);
+	}
+
+	/** With a third site, only the lack of hosts prevents an automatic failover. */
+	private String standbyServer() {
+		return this.answers.is("sites", "two", "distant") ? "server" : "second-server";
 	}
 
 	private void backups(PlanDecision decision) {

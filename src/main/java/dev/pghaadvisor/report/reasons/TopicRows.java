@@ -59,8 +59,8 @@ public final class TopicRows {
 			.questionnaire()
 			.sections()
 			.stream()
+			.filter(rows::hasRow)
 			.map(rows::row)
-			.filter((topic) -> !topic.answers().isEmpty())
 			.toList();
 		return new DesignReasons(topics, ReportView.query(recommendation.given()));
 	}
@@ -77,6 +77,11 @@ public final class TopicRows {
 			follows.add(Message.of(topic.id().equals("workload") ? "row.only-sizes" : "row.no-effect"));
 		}
 		return new Topic(topic.id(), topic.title(), answersIn(topic), follows, deciding.isPresent(), offersIn(topic));
+	}
+
+	private boolean hasRow(Section topic) {
+		return !answersIn(topic).isEmpty()
+				|| this.effects.lines().stream().anyMatch((line) -> isIn(topic, line.question()));
 	}
 
 	/** The verdict has given the deciding reason, so its row says what is behind it. */
@@ -109,9 +114,16 @@ public final class TopicRows {
 		return this.answers.all()
 			.stream()
 			.map((answer) -> this.answers.statedOrChosen(answer.question().id()))
-			.filter((answer) -> isShown(answer) && isIn(topic, answer.question().id()))
+			.filter((answer) -> isShown(answer) && !isGivenUp(answer) && isIn(topic, answer.question().id()))
 			.map(this::said)
 			.toList();
+	}
+
+	/** A default that the other answers rule out would read as a promise. */
+	private boolean isGivenUp(Answer answer) {
+		return this.recommendation.requirements()
+			.stream()
+			.anyMatch((one) -> !one.scored() && one.question().equals(answer.question().id()));
 	}
 
 	/** A rule's later conditions mostly exclude special cases, which defaults pass. */

@@ -78,7 +78,7 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 
 	}
 
-	/** Such as "Meets 6 of 7 requirements". */
+	/** Such as "Your stated requirements: 6 of 7 met". */
 	public String score() {
 		return Messages.text("decision.score", this.requirements.size() - unmet().size(), this.requirements.size());
 	}

@@ -65,9 +65,7 @@ class DesignReasonsTests {
 		String answers = advice.given().toString();
 		List<Topic> topics = view.designReasons().topics();
 
-		assertThat(topics).as(answers)
-			.hasSize(5)
-			.allMatch((topic) -> !topic.answers().isEmpty() && !topic.follows().isEmpty());
+		assertThat(topics).as(answers).hasSize(5).allMatch((topic) -> !topic.follows().isEmpty());
 		assertThat(view.opening().title().english().contains("HAProxy")).as(answers).isNotEqualTo(view.single());
 		assertThat(view.opening().toString().split("(?<=[.]) ")).as(answers).hasSize(3);
 		Finding deciding = new Arguments(advice.advice()).deciding().orElse(null);

@@ -77,7 +77,10 @@ class RecordedEvidenceTests {
 					"All three runs are within the forecast, and sooner than half a loop_wait of 10 s makes it expect."),
 			Map.entry(
 					"debian-13-full-5-files-572c13c.json all_dark, run 4: the median of 7.53 s is more than 2.7 s from 10.7 s expected",
-					"All three runs are within the forecast, and sooner than half a loop_wait of 10 s makes it expect."));
+					"All three runs are within the forecast, and sooner than half a loop_wait of 10 s makes it expect."),
+			Map.entry(
+					"debian-13-simple-3-preset-internal-tool-files-e50131a.json switchover, run 3: the median of 3.86 s is more than 2.0 s from 6.0 s expected",
+					"All three runs are within the forecast, and two of them are sooner than it expects."));
 
 	private static final Measurements RECORDINGS = Measurements.bundled();
 

@@ -55,7 +55,7 @@ class ListenAddress implements EnvironmentPostProcessor, ApplicationListener<App
 	}
 
 	static String describe(Environment environment, String port) {
-		@Nullable InetAddress address = Binder.get(environment).bind(ADDRESS, InetAddress.class).orElse(null);
+		InetAddress address = Binder.get(environment).bind(ADDRESS, InetAddress.class).orElse(null);
 		String publicUrl = text(environment, PUBLIC_URL);
 		boolean everywhere = address == null || address.isAnyLocalAddress();
 		String url = StringUtils.hasText(publicUrl) ? publicUrl : "http://" + host(address) + ":" + port;

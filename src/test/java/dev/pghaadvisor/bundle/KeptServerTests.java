@@ -94,11 +94,18 @@ class KeptServerTests {
 	@ParameterizedTest
 	@CsvSource({ "platform=rhel-9, {existing.because.files}", "existing-data=managed, {existing.because.managed}",
 			"existing-data=other, {existing.because.other}", "hosts=one, automatic failover",
-			"sites=distant, second site", "layers=separate, {existing.because.etcd}" })
+			"layers=separate, {existing.because.etcd}" })
 	void elsewhereAllHostsAreNewAndAMarkIsRefused(String answers, @Worded String reason) {
 		assertThat(firstScreen(consult(answers, ""))).startsWith(said("existing.all-new")).contains(reason);
 		assertThatExceptionOfType(InvalidInventoryException.class).isThrownBy(() -> consult(answers, "pg1"))
 			.satisfies((refusal) -> assertThat(refusal.errors().get(0).message()).contains(reason));
+	}
+
+	@Test
+	void withASecondSiteTheReportSaysHowToKeepTheServer() {
+		assertThat(firstScreen(consult("sites=distant", ""))).isEqualTo(said("existing.add-site-later"));
+		assertThatExceptionOfType(InvalidInventoryException.class).isThrownBy(() -> consult("sites=distant", "pg1"))
+			.satisfies((refusal) -> assertThat(refusal.errors().get(0).message()).contains("second site"));
 	}
 
 	@ParameterizedTest

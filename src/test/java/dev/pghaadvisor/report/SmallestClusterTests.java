@@ -35,7 +35,7 @@ class SmallestClusterTests {
 			criticality=revenue&availability=99.99&team=dba-on-call | 4 | {trade.machines:9:4}
 			criticality=mission-critical&availability=99.99&team=dba-on-call | 4 | {trade.machines:9:4}
 			criticality=mission-critical&host-failures=two | 5 | {row.machines.spare:4}
-			sites=two | 5 | {row.sites.server:1}
+			sites=two | 5 | {row.sites.server}
 			criticality=internal&sites=two-and-witness | 4 | witness
 			criticality=mission-critical&workload=large | 9 | large and mission-critical
 			criticality=mission-critical&workload=large&host-failures=two | 11 | {row.machines.spare:4}

@@ -109,7 +109,7 @@ class DecisionEffectsTests {
 			criticality=business                     | 0 | cost more than running a proxy | true
 			network=routed                           | 4 | {row.machines.haproxy-subnet} | true
 			criticality=business                     | 1 | {row.replication.always}       | false
-			sites=two                                | 3 | {row.sites.server:1} | false
+			sites=two                                | 3 | {row.sites.server} | false
 			network=aws&rto=45s                      | 1 | without HAProxy                | true
 			drivers=multi-host                       | 2 | Multi-host drivers             | true
 			""")

@@ -214,7 +214,8 @@ backend postgresql_streaming
     # keeps them (L7OKC), because a failover would otherwise disconnect every reader.
     option httpchk
     http-check send meth GET uri /replica?lag=${lag.text()}
-    http-check expect rstring '"state": "running".*"role": "replica"'
+    http-check expect string '"state": "running"'
+    http-check expect string '"role": "replica"'
     http-check expect status 200 error-status L7OKC
     http-check expect error-status L7OKC string '"replication_state": "streaming"'
     @for(Member member : host.members(Role.POSTGRESQL))

@@ -75,6 +75,8 @@ class ReadsTests {
 				"use_backend postgresql_write", "backend postgresql_streaming",
 				"http-check expect error-status L7OKC string '\"replication_state\": \"streaming\"'");
 		assertThat(config(Sample.DEFAULT.plan())).doesNotContain("postgresql_streaming");
+		// The sandbox's MemoryDenyWriteExecute keeps HAProxy from compiling a pattern.
+		assertThat(config(plan(Map.of()))).doesNotContain("rstring", "rstatus");
 	}
 
 	@ParameterizedTest

@@ -171,7 +171,9 @@ class SmallZipTests {
 		assertThat(SmallZip.of(pair).offered()).isFalse();
 		assertThatExceptionOfType(SmallZip.RefusedException.class).isThrownBy(() -> small(pair))
 			.withMessage(SmallZip.of(pair).refusal().english());
-		assertThat(ADVISOR.consult(Map.of("hosts", "two", "backups", "own", "platform", "rhel-9"), Map.of())
+		// A new cluster gets a witness instead, but two entered hosts can't.
+		assertThat(ADVISOR
+			.consult(Map.of("hosts", "two", "backups", "own", "platform", "rhel-9"), Recommendations.hosts("", ""))
 			.blockedBecause()).contains("no files for two servers");
 	}
 

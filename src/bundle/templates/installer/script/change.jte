@@ -2,7 +2,7 @@
 !{boolean el = cluster.platform().enterpriseLinux();}
 # Earlier releases lacked these files on some hosts, so a change can add them.
 is_added() {
-	case $1 in ${String.join(" | ", dev.pghaadvisor.bundle.ChangeCommands.ADDABLE)}) return 0 ;; esac
+	case $1 in ${String.join(" | ", dev.pghaadvisor.bundle.ChangeCommands.addable(cluster.addOns().backedUp()))}) return 0 ;; esac
 	return 1
 }
 add() { [ "$4" != "$file" ] || [ -e "$4" ] || { install -D -o "$1" -g "$2" -m "$3" "$folder$4" "$4.new" && mv "$4.new" "$4"; }; }

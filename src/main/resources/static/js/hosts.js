@@ -82,6 +82,15 @@
     }
   };
 
+  // An update between a press and its release would swallow the click.
+  let released;
+  form.addEventListener('pointerdown', ({ target }) => {
+    if (target.closest('button')) {
+      released = new Promise((resolve) => ['pointerup', 'pointercancel']
+        .forEach((end) => addEventListener(end, () => setTimeout(resolve), { once: true })));
+    }
+  });
+
   let pause;
   let drawn = 0;
   const draw = (delay = 400, refused = false) => {
@@ -89,6 +98,7 @@
     clearTimeout(pause);
     pause = setTimeout(async () => {
       const page = await post('/hosts/drawing', refused ? data(['all']) : data()).catch(() => null);
+      await released;
       if (turn !== drawn) {
         return;
       }

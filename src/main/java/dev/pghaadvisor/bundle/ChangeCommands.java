@@ -29,6 +29,11 @@ public record ChangeCommands(Ssh ssh, boolean sameFolder, boolean corrects, Map<
 			"/etc/systemd/system/pg-ha-backup.service", "/etc/systemd/system/pg-ha-backup.timer",
 			"/etc/systemd/system/nftables.service.d/pg-ha.conf");
 
+	/** Without backups, a zip has none of their files. */
+	public static List<String> addable(boolean backedUp) {
+		return ADDABLE.stream().filter((path) -> backedUp || !path.contains("backup")).toList();
+	}
+
 	/** Returns one shell command, so that the first failure stops the rest. */
 	public String chain() {
 		return Templates.render("installer/script/change_commands", Map.of("change", this))

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Disk;
+import dev.pghaadvisor.plan.StoredBackups;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.settings.WriteLoad;
 import dev.pghaadvisor.support.Command;
@@ -92,7 +93,7 @@ class OrderedDisksTests {
 	private static double peakGb(ClusterPlan plan) {
 		int retention = plan.inventory().get(InventoryFields.BACKUP_RETENTION_DAYS);
 		double changed = plan.shape().platform().hasBlockBackups() ? 0.1 : 1;
-		double wal = plan.advice().answers().get(WriteLoad.CHOICE).peak() * 8640.0 / 1024;
+		double wal = StoredBackups.averageWal(plan) * 86_400 / 1024;
 		TreeMap<Integer, Double> weeks = new TreeMap<>();
 		double peak = 0;
 		for (int day = 0; day < 180; day++) {

@@ -135,15 +135,16 @@ abstract class HistoryJourneys extends BrowserTest {
 		journey.type("purpose", "Shop");
 		tab.follow("#create");
 		String report = tab.evaluate("location.pathname");
-		for (List<String> way : List.of(List.of("[data-topic=sla] th button"), List.of("#revise"),
-				List.of(SIMPLE_DESIGN, "#undo"))) {
+		for (List<String> way : List.of(List.of("#revise"),
+				List.of("#revise", "[accesskey=r]", SIMPLE_DESIGN, "#undo"))) {
 			tab.open("/advice?criticality=lab");
 			tab.open(report);
 			way.forEach(tab::follow);
 			journey.check(way.toString());
 		}
-		for (List<String> detour : List.of(List.<String>of(), List.of("#details a"), List.of("footer a[href^='/api']"),
-				List.of("footer button"))) {
+		for (List<String> detour : List.of(List.of("#shared a[href='/']"),
+				List.of("#to-details", "#shared a[href='/']"), List.of("#shared a[href$='/read']"),
+				List.of("#shared [name=running]"))) {
 			tab.open(report);
 			detour.forEach(tab::follow);
 			tab.follow("[accesskey=q]");
@@ -169,6 +170,9 @@ abstract class HistoryJourneys extends BrowserTest {
 	void aRevisionFollowsItsAnswersAndKeepsUnusedAddresses() throws IOException {
 		Tab tab = newTab();
 		Journey journey = new Journey(tab, "10.9.0.");
+		// Only a stated need gets an offer of more hosts.
+		journey.answer("rto", "minutes");
+		tab.toStep(3);
 		tab.follow("#create");
 		tab.follow("#revise");
 		tab.click("#hosts-one");

@@ -50,7 +50,7 @@ class LiveWizardIT extends BrowserTest {
 		Page page = open(desktop());
 		page.navigate("/advisor");
 		answer(page, "team-none");
-		assertThat(page.locator("#result")).containsText("Missed: Availability");
+		assertThat(page.locator("#result")).not().containsText("Missed: Availability");
 		assertThat(page.url()).doesNotContain("availability");
 		answer(page, "availability-99\\.9");
 		assertThat(page.locator("#result")).containsText("Missed: Availability");

@@ -141,7 +141,7 @@ require() { [ -e "$folder$4" ] || fail "$folder$4 is missing: run sh prepare.sh 
 copy() { install -D -o "$1" -g "$2" -m "$3" "$folder$4" "$4"; }
 validate() { check_file "$4"; }
 # An earlier run has deleted the copies of the secrets that it installed.
-require_installed_or_copied() { [ -e $state/copied ] && [ -e "$4" ] && list_secrets | grep -qxF "$4" || require "$@"; }
+require_installed_or_copied() { { [ -e $state/copied ] && [ -e "$4" ] && list_secrets | grep -qxF "$4"; } || require "$@"; }
 compare() { [ ! -e "$folder$4" ] || cmp -s "$folder$4" "$4" || complain "$4 differs from $folder$4, but this script doesn't change an installed host"; }
 
 @template.installer.script.checkers(cluster = cluster)

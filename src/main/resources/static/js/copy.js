@@ -44,6 +44,7 @@
       const button = document.querySelector('#copy-button').content.firstElementChild.cloneNode(true);
       const [ready, done, failed] = button.children;
       const show = (label) => [ready, done, failed].forEach((one) => { one.hidden = one !== label; });
+      const reset = () => show(ready);
       button.addEventListener('click', async () => {
         // Screen readers should announce the result, but stay silent when a button is
         // added.
@@ -54,8 +55,9 @@
           show(failed);
           place.dispatchEvent(new Event('uncopied', { bubbles: true }));
         }
+        // On blur, the shorter label would move the next button away in the middle of its click.
+        ['click', 'keydown'].forEach((type) => addEventListener(type, reset, { capture: true, once: true }));
       });
-      button.addEventListener('blur', () => show(ready));
       place.append(button);
     }
   };

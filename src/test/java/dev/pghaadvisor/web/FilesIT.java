@@ -86,6 +86,8 @@ class FilesIT extends BrowserTest {
 		assertThat(page.locator("#file-text .reason").first()).isVisible();
 
 		// Copy must not wait for the preview's pause.
+		page.route("**/hosts/drawing", (unanswered) -> {
+		});
 		page.fill("#vip", "10.20.0.51");
 		assertThat(copy(page, "#copy-file")).contains("10.20.0.51/24", "router_id pg2")
 			.isEqualTo(Files.readString(download(page, "#save-file").path()));

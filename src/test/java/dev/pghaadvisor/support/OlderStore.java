@@ -12,6 +12,9 @@ public final class OlderStore {
 
 	private static final String JAR = "h2-" + VERSION + ".jar";
 
+	/** The delay keeps H2's background writer from racing with the crash. */
+	private static final String URL = "jdbc:h2:./data/advisor;IFEXISTS=TRUE;WRITE_DELAY=600000";
+
 	private static final String CRASH = """
 			set autocommit off;
 			insert into artifact select 'unfinished' || x, repeat('z', 300) from system_range(1, 200);
@@ -33,9 +36,7 @@ public final class OlderStore {
 						.run()
 						.orThrow());
 		Files.copy(downloads.resolve(JAR), folder.resolve(JAR));
-		Command
-			.of("java", "-cp", JAR, "org.h2.tools.Shell", "-url", "jdbc:h2:./data/advisor;IFEXISTS=TRUE", "-user", "sa",
-					"-password", "", "-sql", CRASH)
+		Command.of("java", "-cp", JAR, "org.h2.tools.Shell", "-url", URL, "-user", "sa", "-password", "", "-sql", CRASH)
 			.in(folder)
 			.run()
 			.orThrow();

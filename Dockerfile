@@ -14,7 +14,7 @@ COPY src/lab/records/*.md src/lab/records/
 # Maven's downloads stay in the build cache, so they are fetched once and kept out of the image.
 RUN --mount=type=cache,target=/root/.m2/repository,sharing=locked \
 	MAVEN_OPTS=-XX:TieredStopAtLevel=1 mvn -B -ntp -P'!nullness' compile jar:jar spring-boot:repackage@repackage \
-	&& mv target/pg-ha-advisor-*.jar application.jar \
+	&& mv target/pg-ha-advisor.jar application.jar \
 	&& java -Djarmode=tools -jar application.jar extract --layers --destination layers
 
 FROM debian:trixie-slim

@@ -11,7 +11,7 @@
 	<groupId>dev.pghaadvisor</groupId>
 	<artifactId>pg-ha-advisor</artifactId>
 	<!-- The release's name: its year and month, and a number for further ones in that month. -->
-	<version>2027.1.4</version>
+	<version>2027.1.5</version>
 	<name>PG HA Advisor</name>
 	<description>Recommends a PostgreSQL high-availability design, explains it, and generates a tested bundle.</description>
 
@@ -277,7 +277,7 @@
 	<build>
 		<directory>${advisor.build.directory}</directory>
 		<!-- Released commands use this path. -->
-		<finalName>pg-ha-advisor-0.1.0</finalName>
+		<finalName>pg-ha-advisor</finalName>
 		<resources>
 			<resource>
 				<directory>src/main/resources</directory>

@@ -1,39 +1,56 @@
 package dev.pghaadvisor.text;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * A sentence that is rendered in the reader's language when it is shown.
- *
- * @param key the key in {@link Messages}, or empty if only the English is known
- * @param arguments strings, numbers and other messages
- */
-public record Message(String key, List<Object> arguments, String english) {
+import com.fasterxml.jackson.annotation.JsonValue;
+import org.jspecify.annotations.Nullable;
 
-	/** No sentence. */
+/**
+ * Text that is put into the reader's language when it is shown. Its JSON is its English.
+ *
+ * @param key the key in {@link Messages}, or empty for a name or other text of the user's
+ * @param arguments names, numbers, other messages, {@link Joined} and {@link Decimal}
+ * @param written the English if a rule file or the user wrote it, and otherwise null
+ */
+public record Message(String key, List<Object> arguments, @Nullable String written) {
+
+	/** No text. */
 	public static final Message NONE = plain("");
 
 	public Message {
 		arguments = List.copyOf(arguments);
 	}
 
-	/**
-	 * @throws org.springframework.context.NoSuchMessageException if the key doesn't exist
-	 */
 	public static Message of(String key, Object... arguments) {
-		Object[] english = Stream.of(arguments)
-			.map((one) -> (one instanceof Message part) ? part.english : one)
-			.toArray();
-		return new Message(key, List.of(arguments), Messages.SOURCE.getMessage(key, english, Locale.ENGLISH));
+		return new Message(key, List.of(arguments), null);
 	}
 
 	/** A sentence without arguments, or empty if the key doesn't exist. */
 	public static Optional<Message> find(String key) {
-		return new Message(key, List.of(), "").in(Locale.ENGLISH)
-			.map((english) -> new Message(key, List.of(), english));
+		return Optional.ofNullable(Messages.SOURCE.getMessage(key, null, null, Locale.ENGLISH)).map((found) -> of(key));
+	}
+
+	/** Text from a rule file, with the key of its translation. */
+	public static Message written(String key, String english) {
+		return english.isEmpty() ? NONE : new Message(key, List.of(), english);
+	}
+
+	/** Text that is the same in every language, such as a name. */
+	public static Message plain(String text) {
+		return new Message("", List.of(), text);
+	}
+
+	/** Joins messages and names, and leaves out each {@link #NONE}. */
+	public static Message joined(String separator, Collection<?> parts) {
+		List<?> present = parts.stream().filter((part) -> !NONE.equals(part)).toList();
+		if (present.size() == 1 && present.get(0) instanceof Message only) {
+			return only;
+		}
+		return present.isEmpty() ? NONE : of("text", new Joined(separator, present));
 	}
 
 	/** Lists at least one name, as in “A”, “B” and “C”. */
@@ -46,38 +63,37 @@ public record Message(String key, List<Object> arguments, String english) {
 		return list;
 	}
 
-	/** A sentence without a key. */
-
-	public static Message plain(String english) {
-		return new Message("", List.of(), english);
-	}
-
-	/** Appends another sentence. Either can be {@link #NONE}. */
-	public Message then(Message next) {
-		return this.english.isEmpty() ? next : next.english.isEmpty() ? this : of("sentences", this, next);
-	}
-
-	/** Renders the sentence, or returns empty if the key doesn't exist. */
-	public Optional<String> in(Locale locale) {
-		Object[] rendered = this.arguments.stream()
-			.map((one) -> (one instanceof Message part) ? part.in(locale).orElse(part.english) : one)
-			.toArray();
-		return Optional.ofNullable(Messages.SOURCE.getMessage(this.key, rendered, null, locale));
-	}
-
-	@Override
-	public String toString() {
-		return this.english;
-	}
-
 	/** Joins whole sentences, and leaves out each {@link #NONE}. */
 	public static Message sentences(Message... sentences) {
 		return Stream.of(sentences).reduce(NONE, Message::then);
 	}
 
+	/** Appends another sentence. Either can be {@link #NONE}. */
+	public Message then(Message next) {
+		return isEmpty() ? next : next.isEmpty() ? this : of("sentences", this, next);
+	}
+
 	/** Returns this sentence if it applies, and otherwise {@link #NONE}. */
 	public Message when(boolean applies) {
 		return applies ? this : NONE;
+	}
+
+	public boolean isEmpty() {
+		return "".equals(this.written);
+	}
+
+	/**
+	 * The text for the API, the command line and the generated files.
+	 * @throws org.springframework.context.NoSuchMessageException if a key doesn't exist
+	 */
+	@JsonValue
+	public String english() {
+		return Wording.PLAIN.of(this);
+	}
+
+	@Override
+	public String toString() {
+		return english();
 	}
 
 }

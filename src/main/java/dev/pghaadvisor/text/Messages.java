@@ -10,9 +10,6 @@ import org.springframework.context.support.ResourceBundleMessageSource;
  */
 public final class Messages {
 
-	/** The sentences that {@link #text} reads. */
-	public static final String SENTENCES = "messages/sentences";
-
 	public static final MessageSource SOURCE = source();
 
 	private Messages() {
@@ -28,7 +25,8 @@ public final class Messages {
 
 	private static MessageSource source() {
 		ResourceBundleMessageSource source = new ResourceBundleMessageSource();
-		source.setBasenames("messages/pages", "messages/reports", "messages/review", "messages/rules", SENTENCES);
+		source.setBasenames("messages/reports", "messages/plan", "messages/pages", "messages/input",
+				"messages/evidence", "messages/review", "messages/rules");
 		source.setDefaultEncoding(StandardCharsets.UTF_8.name());
 		source.setFallbackToSystemLocale(false);
 		return source;

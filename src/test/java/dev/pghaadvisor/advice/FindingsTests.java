@@ -16,6 +16,8 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleFileException;
 import dev.pghaadvisor.text.Message;
+import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Wording;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,8 +77,9 @@ class FindingsTests {
 			.filter((one) -> evaluation.notices().contains(one) || one.effect() instanceof Effect.Miss)).isNotEmpty()
 			.flatExtracting((one) -> List.of(one.words().message(), one.words().change(), one.words().because()))
 			.filteredOn((sentence) -> !sentence.equals(Message.NONE))
-			.allSatisfy((sentence) -> assertThat(sentence.in(Locale.GERMAN).orElseThrow())
-				.isNotEqualTo(sentence.english()));
+			.allSatisfy((
+					sentence) -> assertThat(new Wording(Messages.SOURCE, Locale.GERMAN, (written) -> true).of(sentence))
+						.isNotEqualTo(sentence.english()));
 	}
 
 	@Test

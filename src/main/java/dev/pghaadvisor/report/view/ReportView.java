@@ -89,7 +89,7 @@ public record ReportView(@Nullable String design, String headline, String summar
 	}
 
 	public static Message ofRule(String rule, String field, String english) {
-		return new Message("rule." + rule + "." + field, List.of(), english);
+		return Message.written("rule." + rule + "." + field, english);
 	}
 
 	/** Formats answers as a query string. Ids need no escaping. */

@@ -3,7 +3,7 @@ package dev.pghaadvisor.web.catalogue;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-import dev.pghaadvisor.text.Message;
+import dev.pghaadvisor.text.Messages;
 
 /** Spells out the size ids in the titles of recordings. */
 record SizeNames(Locale locale) {
@@ -12,9 +12,8 @@ record SizeNames(Locale locale) {
 
 	public String spelled(String title) {
 		return ID.matcher(title)
-			.replaceAll((id) -> Message.of("size-name." + id.group(1) + id.group(3), id.group(2))
-				.in(this.locale)
-				.orElseThrow());
+			.replaceAll((id) -> Messages.SOURCE.getMessage("size-name." + id.group(1) + id.group(3),
+					new Object[] { id.group(2) }, this.locale));
 	}
 
 }

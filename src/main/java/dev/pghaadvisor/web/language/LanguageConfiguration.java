@@ -3,7 +3,6 @@ package dev.pghaadvisor.web.language;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.report.document.SharedPages;
 import dev.pghaadvisor.text.Messages;
 import dev.pghaadvisor.text.TextConversion;
@@ -40,13 +39,8 @@ class LanguageConfiguration implements WebMvcConfigurer {
 	}
 
 	@Bean
-	Translator translator(Advisor advisor) {
-		return new Translator(advisor.ruleBook(), (language, sentence) -> {
-		});
-	}
-
-	@Bean
-	TextConversion textConversion(Translator translator, SpringTemplateEngine engine) {
+	TextConversion textConversion(SpringTemplateEngine engine) {
+		Translator translator = new Translator();
 		TextConversion conversion = new TextConversion((value, page) -> translator.render(value, page.getLocale()));
 		conversion.addTo(engine);
 		return conversion;

@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.Set;
@@ -30,7 +28,7 @@ class MessagesTests {
 	private static final Pattern ARGUMENT = Pattern.compile("[{](\\d)");
 
 	@ParameterizedTest
-	@ValueSource(strings = { "pages", "reports", "review", "sentences" })
+	@ValueSource(strings = { "pages", "reports", "review", "plan", "input", "evidence" })
 	void everyMessageHasATranslationWithTheSameArguments(String name) throws IOException {
 		Properties english = read(name);
 		Properties german = read(name + "_de");
@@ -70,12 +68,12 @@ class MessagesTests {
 	}
 
 	@Test
-	void aRewordedRuleKeepsItsTranslation() {
-		Translator translator = new Translator(RuleBook.bundled(), (language, sentence) -> {
-		});
-		Message reworded = new Message("rule.routed-needs-haproxy.because", List.of(), "Other words.");
-		assertThat(translator.render(reworded, Locale.GERMAN)).contains("Subnetz");
-		assertThat(translator.render(reworded, Locale.ENGLISH)).isEqualTo("Other words.");
+	void aSitesOwnWordsAreShownAsWritten() {
+		String key = "rule.routed-needs-haproxy.because";
+		Message shipped = Message.written(key, RuleTexts.of(RuleBook.bundled()).get(key));
+		Message both = shipped.then(Message.written(key, "Other words."));
+		assertThat(new Translator().render(both, Locale.GERMAN)).contains("Subnetz").endsWith(" Other words.");
+		assertThat(new Translator().render(both, Locale.ENGLISH)).isEqualTo(shipped + " Other words.");
 	}
 
 	private static Set<String> arguments(String text) {
@@ -86,17 +84,6 @@ class MessagesTests {
 		Properties properties = new Properties();
 		properties.load(new StringReader(Files.readString(RESOURCES.resolve("messages/" + name + ".properties"))));
 		return properties;
-	}
-
-	@Test
-	void aSentenceInsideALongerTextIsTranslatedByItsPattern() {
-		List<String> unknown = new ArrayList<>();
-		Translator translator = new Translator(RuleBook.bundled(), (language, sentence) -> unknown.add(sentence));
-		assertThat(translator.render(
-				"Settings: synchronous-mode off → on, synchronous-node-count 0 → 1, quorum commit off → on.",
-				Locale.GERMAN))
-			.contains("Quorum-Commit");
-		assertThat(unknown).isEmpty();
 	}
 
 }

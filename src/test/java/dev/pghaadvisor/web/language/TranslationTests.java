@@ -26,9 +26,6 @@ import jakarta.servlet.http.Cookie;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.TestConfiguration;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Primary;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.mock.web.MockMultipartFile;
@@ -51,18 +48,6 @@ class TranslationTests {
 
 	@Autowired
 	private Advisor advisor;
-
-	@TestConfiguration(proxyBeanMethods = false)
-	static class Listening {
-
-		@Bean
-		@Primary
-		Translator listening(Advisor advisor) {
-			return new Translator(advisor.ruleBook(),
-					(language, sentence) -> UNKNOWN.add(language.id() + ": " + sentence));
-		}
-
-	}
 
 	/** Untranslated sentences are written to a file, ready to be translated. */
 	@Test

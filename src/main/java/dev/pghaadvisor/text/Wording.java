@@ -1,0 +1,44 @@
+package dev.pghaadvisor.text;
+
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+import org.springframework.context.MessageSource;
+
+/**
+ * Puts messages into one language.
+ *
+ * @param translated whether a rule file's text is the one that its key translates
+ */
+public record Wording(MessageSource source, Locale locale, Predicate<Message> translated) {
+
+	/** English for the API, the command line and the generated files. */
+	static final Wording PLAIN = new Wording(Messages.SOURCE, Locale.ENGLISH, (written) -> false);
+
+	/** Words a message or an argument. Any other value is printed as it is. */
+	public String of(Object value) {
+		return worded(value).toString();
+	}
+
+	/** Leaves numbers and dates to the formats in the message's pattern. */
+	private Object worded(Object value) {
+		if (value instanceof Message message) {
+			return worded(message);
+		}
+		if (value instanceof Joined joined) {
+			return joined.parts().stream().map(this::of).collect(Collectors.joining(joined.separator()));
+		}
+		return (value instanceof Decimal decimal) ? decimal.in(this.locale) : value;
+	}
+
+	private String worded(Message message) {
+		String written = message.written();
+		if (written != null && !this.translated.test(message)) {
+			return written;
+		}
+		Object[] arguments = message.arguments().stream().map(this::worded).toArray();
+		return this.source.getMessage(message.key(), arguments, this.locale);
+	}
+
+}

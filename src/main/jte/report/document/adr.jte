@@ -4,7 +4,7 @@
 @param DecisionRecord record
 !{var view = record.view();}
 !{var offers = record.offers();}
-# High availability for PostgreSQL${view.name().isEmpty() ? "" : ": " + text(view.name())}
+# ${say("standalone.high-availability-postgresql")}${view.name().isEmpty() ? "" : ": " + text(view.name())}
 
 **Status:** proposed
 
@@ -19,7 +19,7 @@
 
 ## Decision
 
-- ${text(view.title().english())}${view.opening() == null ? "" : " (" + text(view.opening().machines()) + ")"}. ${text(view.summary())}
+- ${text(view.title())}${view.opening() == null ? "" : " (" + text(view.opening().machines()) + ")"}${view.facts().suggested() && view.opening() == null ? "" : "."} ${text(view.summary())}
 @for(var reason : record.decision())
 - ${text(reason)}
 @endfor
@@ -35,10 +35,10 @@
 - ${text(tile.about())}: ${text(tile.value())} (${text(tile.note())})${tile.missed() ? " (missed)" : ""}
 @endfor
 @if(view.design() != null)
-- ${text(new Brief(view).clientAdvice().english())}
+- ${text(new Brief(view).clientAdvice())}
 @endif
 @for(var notice : record.notices())
-- ${text((notice.message() + " " + offers.advice(notice)).strip() + offers.text(notice))}
+- ${text((notice.headline() + " " + offers.advice(notice)).strip() + offers.text(notice))}
 @endfor
 
 @if(!record.rejected().isEmpty())
@@ -50,4 +50,4 @@
 @endfor
 @endif
 
-Rules ${text(view.rulesVersion())}, generator ${text(view.generatorVersion())}.
+${text(say("tabs.rules-generator", view.rulesVersion(), view.generatorVersion()))}.

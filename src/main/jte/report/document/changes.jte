@@ -3,9 +3,9 @@
 @param ReportView view
 @if(!view.changes().isEmpty())
 
-## What would change it
+## ${say("body.what-would-change")}
 
 @for(var change : view.changes())
-- ${text(String.join(" and ", change.words()))} → ${text(change.outcome().english())}.
+- ${text(dev.pghaadvisor.text.Message.joined(" and ", change.words()))} → ${text(change.outcome())}.
 @endfor
 @endif

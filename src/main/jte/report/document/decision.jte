@@ -8,12 +8,12 @@
 ## ${view.decision().score()}
 
 @for(var verdict : view.decision().unmet())
-- **${verdict.label().english()}: ${text(verdict.title().english())}.** ${text(verdict.reason() + offers.text(verdict))}
+- **${verdict.label()}: ${text(verdict.title())}.** ${text(verdict.reason() + offers.text(verdict))}
 @endfor
 @endif
 !{var brief = new dev.pghaadvisor.report.document.Brief(view);}
-@if(!brief.assumption().english().isEmpty())
-${"\n" + text(brief.assumption().english())}
+@if(!brief.assumption().isEmpty())
+${"\n" + text(brief.assumption())}
 @endif
 @for(var answer : brief.changed())
 

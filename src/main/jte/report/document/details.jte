@@ -1,12 +1,12 @@
 @import dev.pghaadvisor.report.document.Brief
 @import dev.pghaadvisor.report.document.WrittenOffers
 @import dev.pghaadvisor.report.view.ReportView
-@import dev.pghaadvisor.text.Messages
+@import dev.pghaadvisor.text.Message
 @import static dev.pghaadvisor.report.document.Markdown.*
 @param ReportView view
 !{var brief = new Brief(view);}
 !{var offers = new WrittenOffers(brief.offersInDetails());}
-# Details: ${text(view.title().english())}
+# ${say("details.title")}: ${text(view.title())}
 
 [report.md](report.md) has the decision. ${text(view.summary())}
 @if(!brief.otherNumbers().isEmpty())
@@ -17,28 +17,28 @@
 @endif
 @if(!view.decision().requirements().isEmpty())
 
-## Your requirements
+## ${say("needs.title")}
 
-| Requirement | You need | You get | Result |
+| ${say("needs.requirement")} | ${say("needs.need")} | ${say("needs.get")} | ${say("needs.result")} |
 | --- | --- | --- | --- |
 @for(var verdict : view.decision().requirements())
-| ${text(verdict.title().english())} | ${text(verdict.need().toString())} | ${text(verdict.reason().english())} | ${verdict.label().english()} |
+| ${text(verdict.title())} | ${text(verdict.need().toString())} | ${text(verdict.reason())} | ${verdict.label()} |
 @endfor
 @endif
 @template.report.document.reasons(view = view)
 @if(view.design() != null)
 @template.report.document.notices(title = "Risks, worst first", offers = offers, notices = brief.allRisks(), cited = true)
-@template.report.document.notices(title = "Notes", offers = offers, notices = brief.notes(), cited = true)
+@template.report.document.notices(title = say("tabs.notes"), offers = offers, notices = brief.notes(), cited = true)
 
-## Machines
+## ${say("tabs.machines")}
 
-| Host | ${brief.examples() ? "Example address" : "Address"} | Roles |
+| ${say("tabs.host")} | ${brief.examples() ? say("tabs.example-address") : say("tabs.address")} | ${say("tabs.roles")} |
 | --- | --- | --- |
 @for(var machine : view.machines())
 | ${text(machine.name())} | ${text(machine.address())} | ${text(String.join(", ", machine.roles()))}${machine.site().isEmpty() ? "" : ", in " + text(machine.site())} |
 @endfor
 @for(var machines : view.decision().order())
-@if(!machines.parts().english().isEmpty())
+@if(!machines.parts().isEmpty())
 
 ${"\n" + text(machines.kind() + ": " + machines.parts())}
 @endif
@@ -46,9 +46,9 @@ ${"\n" + text(machines.kind() + ": " + machines.parts())}
 @endif
 @if(!view.sizes().isEmpty())
 
-## Other sizes that fit
+## ${say("tabs.other-sizes-fit")}
 
-| Size | Hosts | Services | Outage if the leader fails | Data at risk | Availability | What it adds |
+| ${say("tabs.size")} | ${say("tabs.hosts")} | ${say("tabs.services")} | Outage if the leader fails | ${say("tabs.data-at-risk")} | ${say("tabs.availability")} | ${say("tabs.what-adds")} |
 | --- | --- | --- | --- | --- | --- | --- |
 @for(var size : view.sizes())
 | ${text(size.name())}${size.recommended() ? chosen(view) : ""} | ${size.hosts()} | ${size.services()} | ${text(size.outage())} | ${text(size.loss())} | ${text(size.availability())} | ${text(size.more())} |
@@ -70,10 +70,10 @@ ${text(view.rebuild())}
 - Does not survive:${sublist(side.doesNotSurvive())}
 - Benefits:${sublist(side.gains())}
 
-| If | Usually | At most | How | Clients see | Evidence |
+| If | Usually | ${say("sections.bound")} | How | Clients see | Evidence |
 | --- | --- | --- | --- | --- | --- |
 @for(var outage : side.forecasts())
-!{var until = outage.waitsForRewind() ? Messages.text("outage.until-rejoined") : "until someone fixes it";}
+!{var until = outage.waitsForRewind() ? Message.of("outage.until-rejoined") : Message.of("outage.until-someone-fixes");}
 | ${text(outage.title())} | ${outage.unbounded() ? until : outage.figures().usually()} | ${outage.unbounded() ? until : outage.figures().atMost()} | ${text(outage.how())} | ${text(outage.clientSees())} | ${text(outage.evidence())} |
 @endfor
 
@@ -95,22 +95,22 @@ ${text(side.whose())}
 ## Limits
 
 @for(var limit : view.decision().limits())
-- ${text(limit.english())}
+- ${text(limit)}
 @endfor
 @endif
 @if(!view.decision().splitBrain().isEmpty())
 
-## Split brain
+## ${say("decision.split-brain")}
 
 @for(var sentence : view.decision().splitBrain())
-${text(sentence.english())}
+${text(sentence)}
 @endfor
 @endif
 @if(!view.ports().isEmpty())
 
-## Ports
+## ${say("tabs.ports")}
 
-| From | To | Port | For |
+| ${say("tabs.from")} | ${say("tabs.to")} | ${say("tabs.port")} | ${say("tabs.for")} |
 | --- | --- | --- | --- |
 @for(var port : view.ports())
 | ${text(port.from())} | ${text(port.to())} | ${text(port.port())} | ${text(port.purpose())} |
@@ -118,9 +118,9 @@ ${text(sentence.english())}
 @endif
 @if(!view.settings().isEmpty())
 
-## Settings
+## ${say("tabs.settings")}
 
-| Setting | Value | Because |
+| ${say("tabs.setting")} | ${say("tabs.value")} | ${say("tabs.because")} |
 | --- | --- | --- |
 @for(var setting : view.settings())
 | ${text(setting.name())} | ${text(setting.value())} | ${text(setting.because())} |
@@ -130,23 +130,23 @@ ${text(sentence.english())}
 !{var year = view.availability();}
 !{var table = brief.budget();}
 
-## Yearly availability
+## ${say("tabs.yearly-availability")}
 
-| Assumed event | Times a year | Outage per event | Yearly downtime | Repaired by |
+| Assumed event | ${say("tabs.times-year")} | Outage per event | Yearly downtime | ${say("tabs.repaired-by")} |
 | --- | --- | --- | --- | --- |
 @for(var term : year.terms())
-| ${text(term.event())} | ${table.times(term)} | ${table.each(term, false)} | ${table.inYear(term)} | ${term.people() ? "people" : "the cluster"} |
+| ${text(term.event())} | ${table.times(term).toString()} | ${table.each(term)} | ${table.inYear(term)} | ${term.people() ? say("tabs.people") : say("tabs.cluster")} |
 @endfor
 
-Yearly downtime allowed${year.allowedSeconds() > 0 ? " by " + year.target() + "%" : ""}: ${table.allowed()}. ${view.single() ? "Restarts" : "Failovers"}: ${table.machines()}. Manual repairs: ${table.people()}. ${text(table.verdict())} These are assumptions, not measurements. Site and network outages are excluded.
+Yearly downtime allowed${year.allowedSeconds() > 0 ? " by " + year.target() + "%" : ""}: ${table.allowed()}. ${view.single() ? say("tabs.restarts") : say("tabs.failovers")}: ${table.machines()}. Manual repairs: ${table.people()}. ${text(table.verdict())} These are assumptions, not measurements. Site and network outages are excluded.
 @endif
 
-## Answers
+## ${say("tabs.answers")}
 
-| Question | Answer | From |
+| ${say("tabs.question")} | ${say("tabs.answer")} | ${say("tabs.from")} |
 | --- | --- | --- |
 @for(var answer : view.answers())
 | ${text(answer.question())} | ${text(answer.answer())} | ${answer.source()} |
 @endfor
 
-Rules ${text(view.rulesVersion())}, generator ${text(view.generatorVersion())}.
+${text(say("tabs.rules-generator", view.rulesVersion(), view.generatorVersion()))}.

@@ -1,13 +1,14 @@
+@import static dev.pghaadvisor.report.document.Markdown.say
 @param dev.pghaadvisor.report.offers.Offer offer
 @param String change
 @if(!offer.action().isEmpty())
-${offer.label().english()} ${offer.action()}.
+${offer.label()} ${offer.action()}.
 @endif
-${offer.gain().english()}
+${offer.gain()}
 @if(!offer.costs().isEmpty())
-In return:
+${say("body.in-return")}
 @for(var cost : offer.costs())
-${cost.english()}
+${cost}
 @endfor
 @endif
 @if(!change.isEmpty())

@@ -4,21 +4,21 @@
 @param dev.pghaadvisor.report.document.WrittenOffers offers
 @if(view.design() != null)
 
-## What to order
+## ${say("decision.what-to-order")}
 
 @if(view.opening() != null && view.opening().existing() != null)
-${text(view.opening().existing().english()) + "\n"}
+${text(view.opening().existing()) + "\n"}
 @endif
 @for(var machines : view.decision().order())
 - ${text(machines.toString())}
 @endfor
 @for(var sentence : view.decision().sizing())
-- ${text(sentence.english())}
+- ${text(sentence)}
 @endfor
 @if(offers.has(view.decision().layers()))
 - ${text(offers.text(view.decision().layers()).strip())}
 @endif
 @for(var condition : view.decision().migration())
-- ${text(condition.english())}
+- ${text(condition)}
 @endfor
 @endif

@@ -4,7 +4,7 @@
 @param ReportView view
 @if(!new Brief(view).pros().isEmpty())
 
-## ${view.advised().isEmpty() ? "Arguments for this design" : "What the rules say"}
+## ${view.advised().isEmpty() ? say("tabs.arguments-design") : say("tabs.what-rules-say")}
 
 @for(var reason : new Brief(view).pros())
 - ${text(reason.because())} (rule `${reason.rule()}`)${sources(reason.sources())}${sublist(reason.answers())}
@@ -12,7 +12,7 @@
 @endif
 @if(!new Brief(view).cons().isEmpty())
 
-## Arguments for the other design
+## ${say("tabs.arguments-other-design")}
 
 @for(var reason : new Brief(view).cons())
 - ${text(reason.because())} (rule `${reason.rule()}`)${sources(reason.sources())}${sublist(reason.answers())}

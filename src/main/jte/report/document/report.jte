@@ -8,9 +8,9 @@
 !{var opening = view.opening();}
 !{var other = view.decision().other();}
 !{var recovery = view.recovery();}
-# High availability for PostgreSQL${view.name().isEmpty() ? "" : ": " + text(view.name())}
+# ${say("standalone.high-availability-postgresql")}${view.name().isEmpty() ? "" : ": " + text(view.name())}
 
-## ${text(view.title().english())}
+## ${text(view.title())}
 
 @if(opening == null)
 ${text(view.summary())}
@@ -25,7 +25,7 @@ ${"\n" + text(offers.text(other).strip())}
 ${"\n\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", "\n")}
 @if(brief.examples())
 
-All names and addresses in this report are examples.${"\n"}
+${say("body.all-names-addresses")}${"\n"}
 @endif
 
 @for(var tile : brief.numbers())
@@ -35,15 +35,15 @@ All names and addresses in this report are examples.${"\n"}
 @template.report.document.why(view = view, offers = offers)
 @template.report.document.decision(view = view, offers = offers)
 @endif
-@template.report.document.notices(title = "Why there are no files", offers = offers, notices = view.blockers())
+@template.report.document.notices(title = say("body.why-there-no"), offers = offers, notices = view.blockers())
 @template.report.document.notices(title = "What to do", offers = offers, notices = brief.suggestions())
 @if(view.design() == null)
 @template.report.document.changes(view = view)
 @else
-@template.report.document.notices(title = "Risks", offers = offers, notices = java.util.stream.Stream.concat(brief.urgent().stream(), brief.furtherRisks().stream()).toList())
+@template.report.document.notices(title = say("tabs.risks"), offers = offers, notices = java.util.stream.Stream.concat(brief.urgent().stream(), brief.furtherRisks().stream()).toList())
 @if(!view.single())
 
-## ${view.sides().size() > 1 ? "With and without HAProxy" : "How this design behaves"}
+## ${view.sides().size() > 1 ? say("body.with-and-without") : say("body.one-design")}
 
 | |@for(var side : view.sides()) ${text(side.title())}${side.recommended() ? chosen(view) : ""} |@endfor${"\n"}| --- |${" --- |".repeat(view.sides().size())}
 @for(var row : view.comparison())
@@ -55,26 +55,26 @@ ${"\n" + text(offers.text(other).strip())}
 @endif
 @endif
 
-## When something fails
+## ${say("sections.failures")}
 
-| The ${view.single() ? "server" : "cluster"} recovers if | Writes usually stop for | At most |
+| ${say(view.single() ? "sections.recovers-server" : "sections.recovers")} | ${say("sections.usually")} | ${say("sections.bound")} |
 | --- | --- | --- |
 @for(var row : recovery.automatic())
-| ${text(row.failure().english())} | ${text(row.usually().english())} | ${text(row.atMost().english())} |
+| ${text(row.failure())} | ${text(row.usually())} | ${text(row.atMost())} |
 @endfor
 
 ${text(recovery.basis() + " " + brief.clientAdvice())}
 
-| Someone must act if | It takes | What helps |
+| ${say("sections.needs-person")} | ${say("sections.takes")} | ${say("sections.helps")} |
 | --- | --- | --- |
 @for(var row : recovery.manual())
-| ${text(row.failure().english())} | ${text(row.takes().english())} | ${text(row.helps().english())} |
+| ${text(row.failure())} | ${text(row.takes())} | ${text(row.helps())} |
 @endfor
 
 @for(var note : recovery.notes())
-${text(note.english())}
+${text(note)}
 @endfor
-@template.report.document.notices(title = "Open decisions", offers = offers, notices = brief.tasks())
+@template.report.document.notices(title = say("body.open-decisions"), offers = offers, notices = brief.tasks())
 @endif
 @template.report.document.steps(view = view)
 

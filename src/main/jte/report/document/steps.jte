@@ -2,8 +2,8 @@
 @import static dev.pghaadvisor.report.document.Markdown.*
 @param ReportView view
 
-## Next steps
+## ${say("body.next-steps")}
 
-@for(var step : view.steps())
-- ${prose(step)}
+@for(var step : view.facts().steps())
+- ${prose(step.english())}
 @endfor

@@ -1,3 +1,4 @@
+@import static dev.pghaadvisor.report.document.Markdown.say
 @import dev.pghaadvisor.report.document.Brief
 @import dev.pghaadvisor.report.document.InYaml
 @import dev.pghaadvisor.rules.Remedy
@@ -5,7 +6,7 @@
 !{var view = yaml.view();}
 !{var brief = new Brief(view);}
 !{var offers = yaml.offers();}
-${view.title().english()}
+${view.title()}
 
 @if(view.opening() != null)
 ${view.opening().machines()}
@@ -13,18 +14,18 @@ ${view.opening().machines()}
 ${(view.opening() + " " + view.advised()).strip()}
 
 @if(view.opening().existing() != null)
-${view.opening().existing().english()}
+${view.opening().existing()}
 
 @endif
 @endif
 ${view.summary()}
-@if(view.opening() == null && !(view.why() + view.advised()).isBlank())
+@if(view.opening() == null && !view.why().then(view.advised()).isEmpty())
 
-${(view.why() + " " + view.advised()).strip()}
+${view.why().then(view.advised())}
 @endif
 @if(view.designReasons() != null)
 
-Why this design:
+${say("why.title")}:
 
 @for(var topic : view.designReasons().topics())
 - ${topic.title()}: ${(topic.said() + ". " + topic.consequence()).strip() + offers.textIn(topic)}${topic.decides() ? " [" + topic.label() + "]" : ""}
@@ -34,8 +35,8 @@ Why this design:
 
 ${offers.text(view.decision().layers()).strip()}
 @endif
-@if(!brief.assumption().english().isEmpty())
-${brief.assumption().english()}
+@if(!brief.assumption().isEmpty())
+${brief.assumption()}
 @endif
 @for(var answer : brief.changed())
 
@@ -51,25 +52,25 @@ ${view.decision().score()}:
 @endfor
 @endif
 
-What to order:
+${say("decision.what-to-order")}:
 
 @for(var machines : view.decision().order())
 - ${machines.toString()}
 @endfor
 @for(var sentence : view.decision().sizing())
-- ${sentence.english()}
+- ${sentence}
 @endfor
 @for(var condition : view.decision().migration())
-- ${condition.english()}
+- ${condition}
 @endfor
 ${"\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", "\n")}
 @for(var tile : view.tiles())
 - ${tile.about()}: ${tile.value()}${tile.missed() ? " (missed)" : ""}. ${tile.note()}
 @endfor
-- ${brief.clientAdvice().english()}
+- ${brief.clientAdvice()}
 @endif
 @for(var notice : view.blockers())
-- ${yaml.advice(notice, offers)}
+- ${notice.headline().then(offers.advice(notice))}${offers.text(notice)}
 @endfor
 @if(view.design() == null && !view.changes().isEmpty())
 - The smallest change that gets a design: ${Remedy.pairs(yaml.differing(view.changes().get(0).answers()))}
@@ -79,6 +80,6 @@ ${"\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", 
 Risks, worst first:
 
 @for(var notice : brief.allRisks())
-- ${notice.missed() ? "Missed: " : ""}${yaml.advice(notice, offers)}
+- ${notice.missed() ? say("body.missed-2") + " " : ""}${notice.headline().then(offers.advice(notice))}${offers.text(notice)}
 @endfor
 @endif

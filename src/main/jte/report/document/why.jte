@@ -5,9 +5,9 @@
 !{var why = view.designReasons();}
 @if(why != null)
 
-## Why this design
+## ${say("why.title")}
 
-| Your answers | What follows |
+| ${say("why.answers")} | ${say("why.follows")} |
 | --- | --- |
 @for(var topic : why.topics())
 | **${text(topic.title())}:** ${text(topic.said())} | ${topic.decides() ? "**" + topic.label() + ".** " : ""}${text(topic.consequence() + offers.textIn(topic))} |

@@ -26,7 +26,6 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 
 /**
  * The cluster that comes closest to a real one, and runs in containers on a laptop.
@@ -49,7 +48,7 @@ public record Demo(ClusterPlan real) {
 	public ClusterPlan plan() {
 		Shape shape = new Shape(nodes(), ClientAccess.KEEPALIVED, PLATFORM, Placement.TOGETHER,
 				new AddOns(AddOns.Pooler.NONE, AddOns.Backups.NONE, false, this.real.shape().addOns().reporting()));
-		return Components.plan(this.real.advice().overriding(SETTINGS, Messages.text("demo.laptop")), shape,
+		return Components.plan(this.real.advice().overriding(SETTINGS, Message.of("demo.laptop")), shape,
 				Inventory.parse(shape, HARDWARE));
 	}
 
@@ -84,7 +83,7 @@ public record Demo(ClusterPlan real) {
 
 	public Bundle bundle() {
 		return Components.demo(plan(), differences(), forecasts(hasThePagesBounds() ? this.real : plan(),
-				(figures) -> Message.of("demo.outage", figures.usually(), figures.atMost()).english()));
+				(figures) -> Message.of("demo.outage", figures.usually(), figures.atMost())));
 	}
 
 	private boolean hasThePagesBounds() {
@@ -92,13 +91,13 @@ public record Demo(ClusterPlan real) {
 	}
 
 	/** The experiments' outages, from the figures that the pages show for this plan. */
-	private static Map<Scenario, String> forecasts(ClusterPlan plan, Function<OutageFigures, String> words) {
+	private static Map<Scenario, Message> forecasts(ClusterPlan plan, Function<OutageFigures, Message> words) {
 		Assessment cluster = Assessment.of(plan);
 		return cluster.forecasts()
 			.stream()
 			.filter((forecast) -> EXPERIMENTS.contains(forecast.scenario()))
 			.collect(Collectors.toMap(Forecast::scenario, (forecast) -> forecast.unbounded()
-					? Messages.text("demo.until-undone") : words.apply(OutageFigures.of(forecast, cluster))));
+					? Message.of("demo.until-undone") : words.apply(OutageFigures.of(forecast, cluster))));
 	}
 
 }

@@ -285,7 +285,7 @@ public final class Explanation {
 	}
 
 	/** The sentence with which a rule opens the verdict, if it has one. */
-	public Optional<String> lead(Finding deciding) {
+	public Optional<Message> lead(Finding deciding) {
 		return this.book.rules()
 			.stream()
 			.filter((rule) -> rule.id().equals(deciding.rule()))

@@ -25,7 +25,7 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleBook;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 /**
  * The warnings about a plan. Rules only read answers, so they get the answers that
@@ -58,7 +58,7 @@ final class PlanWarnings {
 				&& finding.effect() instanceof Effect.Warn warn) {
 			return new Finding(finding.rule(), finding.kind(),
 					new Effect.Warn(warn.message(), warn.change(), Harm.NOTE, warn.fix()), finding.answers(),
-					finding.because(), finding.sources(), finding.words());
+					finding.because(), finding.sources());
 		}
 		return finding;
 	}
@@ -88,7 +88,7 @@ final class PlanWarnings {
 		}
 		advice.answers().settled().forEach(facts::putIfAbsent);
 		Advice built = book.advise(Answers.of(book.questionnaire(), facts), plan.shape().design(),
-				plan.shape().nodes().failover(), Map.of(), "");
+				plan.shape().nodes().failover(), Map.of(), Message.NONE);
 		return Stream.concat(advice.warnings().stream().filter((one) -> one.effect() instanceof Effect.Block),
 				built.warnings().stream().filter((one) -> !(one.effect() instanceof Effect.Block)));
 	}
@@ -142,7 +142,7 @@ final class PlanWarnings {
 				&& finding.effect() instanceof Effect.Warn warn
 				&& Set.of(Harm.GRAVE, Harm.SERIOUS).contains(warn.harm())) {
 			return Optional.of(new Finding(finding.rule(),
-					new Effect.Warn(warn.message(), Messages.text("small-zip.risk.change"), warn.harm(), warn.fix()),
+					new Effect.Warn(warn.message(), Message.of("small-zip.risk.change"), warn.harm(), warn.fix()),
 					finding.answers(), finding.because(), finding.sources()));
 		}
 		return Optional.empty();

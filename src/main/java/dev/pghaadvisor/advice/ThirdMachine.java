@@ -7,7 +7,6 @@ import java.util.Optional;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
-import dev.pghaadvisor.rules.Words;
 import dev.pghaadvisor.text.Message;
 
 /** Names the witness that a user with two hosts gets, and offers to do without it. */
@@ -28,13 +27,11 @@ final class ThirdMachine {
 			return Optional.empty();
 		}
 		boolean possible = !plan.shape().platform().enterpriseLinux();
-		Words words = new Words(Message.of("third-machine.message"),
+		Effect servers = new Effect.Suggest(Message.of("third-machine.message"),
 				Message.of(possible ? "third-machine.change" : "third-machine.on-rhel"),
-				Message.of("third-machine.because"));
-		return Optional.of(new Finding(
-				"two-hosts-get-a-third-machine", Finding.Kind.RISK, new Effect.Suggest(words.message().english(),
-						words.change().english(), possible ? TWO_SERVERS : Map.of()),
-				Map.of(), words.because().english(), List.of(), words));
+				possible ? TWO_SERVERS : Map.of());
+		return Optional.of(new Finding("two-hosts-get-a-third-machine", servers, Map.of(),
+				Message.of("third-machine.because"), List.of()));
 	}
 
 }

@@ -274,7 +274,7 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 			// Two rules can give the same warning.
 			.filter((one) -> this.now.warnings()
 				.stream()
-				.noneMatch((old) -> old.rule().equals(one.rule()) || old.message().equals(one.message())))
+				.noneMatch((old) -> old.rule().equals(one.rule()) || sameHeadline(old, one)))
 			// A standby site that stays adds no risk, whichever rule names it.
 			.filter((one) -> !(OtherSite.of(plan()).isPresent() && one.answers().containsKey("sites")
 					&& OtherSite.of(then.trial().sketch()).isPresent()))
@@ -282,10 +282,15 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 					|| !this.book.traits(one.rule()).denies().equals(Optional.of("rto")));
 	}
 
+	/** Two rules can warn of the same thing, for different answers. */
+	private static boolean sameHeadline(Finding one, Finding other) {
+		String written = one.message().written();
+		return (written != null) ? written.equals(other.message().written()) : one.message().equals(other.message());
+	}
+
 	/** Strict mode's warning also names its throughput, which protects nothing. */
 	private static Message cost(Finding warning) {
-		return warning.rule().startsWith("commits-wait-without-") ? Message.of("trade.writes-stop")
-				: warning.headline();
+		return warning.rule().startsWith("commits-wait-without-") ? Message.of("trade.writes-stop") : warning.message();
 	}
 
 	private record Outcome(Trial trial, List<Finding> warnings) {

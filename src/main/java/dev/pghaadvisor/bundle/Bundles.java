@@ -55,7 +55,7 @@ public final class Bundles {
 
 	/** Wraps a plan's config files and their install script in containers. */
 	public static Bundle demo(ClusterPlan plan, List<Component> components, List<Message> differences,
-			Map<Scenario, String> forecasts) {
+			Map<Scenario, Message> forecasts) {
 		Cluster cluster = Cluster.of(plan, components);
 		List<BundleFile> files = new ArrayList<>(List.of(runnable(cluster, "prepare.sh", "system/secrets/prepare"),
 				runnable(cluster, "install.sh", "installer/script/install"),

@@ -98,7 +98,7 @@ public final class Components {
 	}
 
 	/** Generates the laptop demo of a plan that suits containers. */
-	public static Bundle demo(ClusterPlan plan, List<Message> differences, Map<Scenario, String> forecasts) {
+	public static Bundle demo(ClusterPlan plan, List<Message> differences, Map<Scenario, Message> forecasts) {
 		return Bundles.demo(plan, ALL, differences, forecasts);
 	}
 

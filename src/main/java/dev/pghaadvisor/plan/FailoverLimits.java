@@ -11,7 +11,7 @@ import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 /**
  * A high lag limit and a failover after a crash are only safe while commits wait for a
@@ -41,7 +41,7 @@ public final class FailoverLimits {
 	 * A plan's advice for a smaller cluster, whose commits can't wait for as many
 	 * replicas.
 	 */
-	static Advice withFewerReplicas(ClusterPlan plan, Shape smaller, String because) {
+	static Advice withFewerReplicas(ClusterPlan plan, Shape smaller, Message because) {
 		Map<String, String> fewer = Map.of();
 		int count = plan.synchronous().nodeCount();
 		// If both replicas had to confirm, the loss of either would stall commits.
@@ -63,13 +63,13 @@ public final class FailoverLimits {
 		if (unsafeSettings(inventory, true).isEmpty()) {
 			return (ruled == 0 && shape.nodes().databases() == 2 && advice.settings().value(Synchronous.STRICT))
 					? advice.overriding(Map.of(PatroniTimers.PRIMARY_START_TIMEOUT.id(), String.valueOf(restart)),
-							Messages.text("setting.no-spare-replica"))
+							Message.of("setting.no-spare-replica"))
 					: advice;
 		}
 		return advice.overriding(
 				Map.of(ClusterPlan.MAXIMUM_LAG_ON_FAILOVER.id(), String.valueOf(LAG),
 						PatroniTimers.PRIMARY_START_TIMEOUT.id(), String.valueOf(restart)),
-				Messages.text("setting.unconfirmed-commits"));
+				Message.of("setting.unconfirmed-commits"));
 	}
 
 	/** Returns whether the files make commits wait for a replica. */

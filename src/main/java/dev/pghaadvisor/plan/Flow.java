@@ -5,7 +5,8 @@ import java.util.Set;
 
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.text.Message;
 
 /**
  * One row of the port matrix. {@link ClusterPlan#inbound(Host)} resolves the row to
@@ -18,51 +19,45 @@ import dev.pghaadvisor.text.Messages;
  * @param purpose a short description
  * @param ofPlaybooks whether the purpose is the playbooks' checks
  */
-public record Flow(Party from, Party to, int port, String protocol, String purpose, boolean ofPlaybooks) {
+public record Flow(Party from, Party to, int port, String protocol, Message purpose, boolean ofPlaybooks) {
 
-	public Flow(Party from, Party to, int port, String protocol, String purpose) {
+	public Flow(Party from, Party to, int port, String protocol, Message purpose) {
 		this(from, to, port, protocol, purpose, false);
 	}
 
-	public static Flow tcp(Party from, Party to, int port, String purpose) {
+	public static Flow tcp(Party from, Party to, int port, Message purpose) {
 		return new Flow(from, to, port, "tcp", purpose);
 	}
 
 	/** The playbooks connect to HAProxy from the database hosts. */
-	public static Flow ofPlaybooks(int port, String purpose) {
+	public static Flow ofPlaybooks(int port, Message purpose) {
 		return new Flow(Party.POSTGRESQL, Party.HAPROXY, port, "tcp", purpose, true);
 	}
 
 	/** A VRRP flow, which has no port. */
-	public static Flow vrrp(Party from, Party to, String purpose) {
+	public static Flow vrrp(Party from, Party to, Message purpose) {
 		return new Flow(from, to, 0, "vrrp", purpose);
 	}
 
 	/** The purpose, which only names playbooks if the bundle has them. */
-	public String purposeOn(Platform platform) {
-		return (this.ofPlaybooks && !platform.installed()) ? Messages.text("port.checks") : this.purpose;
+	public Message purposeOn(Platform platform) {
+		return (this.ofPlaybooks && !platform.installed()) ? Message.of("port.checks") : this.purpose;
 	}
 
 	/** Source or destination of a flow. */
-	public enum Party {
+	public enum Party implements Named {
 
-		ANYWHERE("anywhere"), APPLICATIONS("applications"), EVERY_HOST("every host"),
-		POSTGRESQL("database hosts", Role.POSTGRESQL), ETCD("etcd hosts", Role.ETCD),
-		HAPROXY("HAProxy hosts", Role.HAPROXY), KEEPALIVED("keepalived hosts", Role.KEEPALIVED),
-		BALANCER("the load balancer's probes"), MONITORING("monitoring"),
-		PGBACKREST("backup host and database hosts", Role.PGBACKREST, Role.POSTGRESQL);
-
-		private final String title;
+		ANYWHERE, APPLICATIONS, EVERY_HOST, POSTGRESQL(Role.POSTGRESQL), ETCD(Role.ETCD), HAPROXY(Role.HAPROXY),
+		KEEPALIVED(Role.KEEPALIVED), BALANCER, MONITORING, PGBACKREST(Role.PGBACKREST, Role.POSTGRESQL);
 
 		private final Set<Role> roles;
 
-		Party(String title, Role... roles) {
-			this.title = title;
+		Party(Role... roles) {
 			this.roles = Set.of(roles);
 		}
 
-		public String title() {
-			return this.title;
+		public Message title() {
+			return Message.of("party." + id());
 		}
 
 		/** Returns whether this party includes the host. */
@@ -72,7 +67,7 @@ public record Flow(Party from, Party to, int port, String protocol, String purpo
 
 		@Override
 		public String toString() {
-			return this.title;
+			return title().english();
 		}
 
 	}

@@ -2,6 +2,8 @@ package dev.pghaadvisor.plan;
 
 import java.util.List;
 
+import dev.pghaadvisor.text.Message;
+
 /**
  * An inbound firewall rule for one host.
  *
@@ -11,7 +13,7 @@ import java.util.List;
  * @param sources the sorted source addresses and subnets, excluding the host itself
  * @param purpose a short description
  */
-public record InboundRule(String protocol, int port, boolean anywhere, List<String> sources, String purpose) {
+public record InboundRule(String protocol, int port, boolean anywhere, List<String> sources, Message purpose) {
 
 	/**
 	 * @throws IllegalArgumentException if the sources contradict {@code anywhere}

@@ -107,8 +107,8 @@ public record KeptServer(ClusterPlan plan, Host host) {
 		// Reports and the loss of a site need the missing database host.
 		Shape shape = new Shape(new Nodes(roles), last.entry(), last.platform(), Placement.TOGETHER,
 				new AddOns(last.addOns().pooler(), last.addOns().backups(), last.addOns().monitoring(), false));
-		return ClusterPlan.of(FailoverLimits.withFewerReplicas(this.plan, shape, Messages.text("setting.interim")),
-				shape, this.plan.inventory(), this.plan.parts());
+		return ClusterPlan.of(FailoverLimits.withFewerReplicas(this.plan, shape, Message.of("setting.interim")), shape,
+				this.plan.inventory(), this.plan.parts());
 	}
 
 }

@@ -16,6 +16,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.plan.shape.StandbySize;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,8 +56,7 @@ public record OtherSite(ClusterPlan own, Shape shape, Inventory inventory) {
 
 	public ClusterPlan plan() {
 		return ClusterPlan.of(
-				FailoverLimits.withFewerReplicas(this.own, this.shape,
-						"This site has too few replicas for the first site's value."),
+				FailoverLimits.withFewerReplicas(this.own, this.shape, Message.of("setting.fewer-replicas")),
 				this.shape, this.inventory, this.own.parts());
 	}
 
@@ -97,7 +97,7 @@ public record OtherSite(ClusterPlan own, Shape shape, Inventory inventory) {
 
 	/** Lets the other cluster reach this one's backup host. */
 	public InboundRule toBackupHost() {
-		return new InboundRule("tcp", Ports.PGBACKREST, false, addresses(), "backups and archived WAL");
+		return new InboundRule("tcp", Ports.PGBACKREST, false, addresses(), Message.of("port.backups"));
 	}
 
 	/** The other cluster's database hosts. */
@@ -115,12 +115,12 @@ public record OtherSite(ClusterPlan own, Shape shape, Inventory inventory) {
 	/** What a database host must accept besides its own cluster's connections. */
 	public List<InboundRule> inbound() {
 		List<InboundRule> rules = new ArrayList<>(List.of(
-				new InboundRule("tcp", Ports.POSTGRESQL, false, addresses(), "replication to the other site"),
-				new InboundRule("tcp", Ports.PATRONI, false, addresses(), "the other site checks which site leads")));
+				new InboundRule("tcp", Ports.POSTGRESQL, false, addresses(), Message.of("port.other-replication")),
+				new InboundRule("tcp", Ports.PATRONI, false, addresses(), Message.of("port.other-checks"))));
 		this.own.inventory()
 			.backupHost()
 			.ifPresent((host) -> rules.add(new InboundRule("tcp", Ports.PATRONI, false, List.of(host.address().value()),
-					"the backup host checks which site leads")));
+					Message.of("port.backup-checks"))));
 		return rules;
 	}
 

@@ -16,6 +16,7 @@ import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.text.Message;
 
 /** Turns a plan's flows into firewall rules for one host. */
 final class PortMatrix {
@@ -36,8 +37,7 @@ final class PortMatrix {
 		for (InboundRule rule : List.copyOf(rules)) {
 			Integer former = plan.formerPorts().get(rule.port());
 			if (former != null) {
-				rules.add(new InboundRule("tcp", former, false, rule.sources(),
-						"HAProxy on the VIP, for connection strings from the simple design"));
+				rules.add(new InboundRule("tcp", former, false, rule.sources(), Message.of("port.former")));
 			}
 		}
 		rules.addAll(beyondFlows(plan, host));
@@ -54,7 +54,7 @@ final class PortMatrix {
 			.toList());
 		if (host.has(Role.POSTGRESQL) && !own.isEmpty()) {
 			rules.add(new InboundRule("tcp", Ports.POSTGRESQL, false, own.stream().map(Cidr::toString).toList(),
-					"clients from your own pg_hba lines"));
+					Message.of("port.own-hba")));
 		}
 		if (host.has(Role.POSTGRESQL)) {
 			OtherSite.of(plan).ifPresent((other) -> rules.addAll(other.inbound()));
@@ -123,7 +123,7 @@ final class PortMatrix {
 		if (!anywhere && sources.isEmpty()) {
 			return Optional.empty();
 		}
-		String purpose = String.join("; ",
+		Message purpose = Message.joined("; ",
 				flows.stream().map((flow) -> flow.purposeOn(plan.shape().platform())).toList());
 		return Optional.of(new InboundRule(flows.get(0).protocol(), flows.get(0).port(), anywhere,
 				anywhere ? List.of() : sources, purpose));

@@ -9,6 +9,7 @@ import dev.pghaadvisor.plan.settings.WriteLoad;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Chosen;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Lag limit for read replicas, and the fallback if no replica is healthy.
@@ -18,7 +19,7 @@ import dev.pghaadvisor.rules.Chosen;
  * @param because the reason for the lag limit
  * @param fallBack whether the leader serves reads when no replica is healthy
  */
-public record Reads(int oldest, int peak, String because, boolean fallBack) {
+public record Reads(int oldest, int peak, Message because, boolean fallBack) {
 
 	private static final int A_DAY = 86_400;
 

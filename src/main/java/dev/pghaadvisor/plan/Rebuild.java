@@ -1,8 +1,8 @@
 package dev.pghaadvisor.plan;
 
-import java.util.Locale;
-
 import dev.pghaadvisor.plan.settings.DatabaseSize;
+import dev.pghaadvisor.text.Decimal;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Estimates the time needed to rebuild a replica from the leader. A rebuild uses half of
@@ -39,10 +39,9 @@ public record Rebuild(int gigabytes, int link) {
 		return (rate() < TEN_MEGABYTES) ? rate() + "k" : rate() / 1024 + "M";
 	}
 
-	/** The copy rate as text. */
-	public String speed() {
-		return (rate() < TEN_MEGABYTES) ? String.format(Locale.ROOT, "%.1f MB/s", rate() / 1024.0)
-				: rate() / 1024 + " MB/s";
+	public Message speed() {
+		return Message.of("unit.megabytes-a-second",
+				(rate() < TEN_MEGABYTES) ? Decimal.of(rate() / 1024.0, 1) : String.valueOf(rate() / 1024));
 	}
 
 	/** Returns whether half of the bandwidth exceeds pg_basebackup's maximum rate. */
@@ -50,11 +49,10 @@ public record Rebuild(int gigabytes, int link) {
 		return rate() == MAX_RATE;
 	}
 
-	/** The bandwidth as text. */
-	public String network() {
+	public Message network() {
 		return (this.link % STEP == 0 && this.link >= 1000)
-				? String.format(Locale.ROOT, "%.1f Gbit/s", this.link / 1000.0).replace(".0 ", " ")
-				: this.link + " Mbit/s";
+				? Message.of("unit.gigabits", Decimal.of(this.link / 1000.0, 1).trimmed())
+				: Message.of("unit.megabits", this.link);
 	}
 
 	/**
@@ -74,10 +72,10 @@ public record Rebuild(int gigabytes, int link) {
 	}
 
 	/** The duration as text. */
-	public String time() {
+	public Message time() {
 		double minutes = seconds() / 60;
-		return (minutes < 90) ? Math.round(minutes) + " minutes"
-				: String.format(Locale.ROOT, "%.1f hours", minutes / 60);
+		return (minutes < 90) ? Message.of("unit.whole-minutes", Math.round(minutes))
+				: Message.of("unit.whole-hours", Decimal.of(minutes / 60, 1));
 	}
 
 }

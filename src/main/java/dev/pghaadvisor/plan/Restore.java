@@ -1,10 +1,10 @@
 package dev.pghaadvisor.plan;
 
-import java.util.Locale;
 import java.util.Optional;
 
 import dev.pghaadvisor.plan.inventory.InventoryFields;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Decimal;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Estimates the time needed to restore a cluster from its backups. The estimate assumes
@@ -71,16 +71,15 @@ public record Restore(int gigabytes, int link, int copies, double cloneSeconds) 
 	}
 
 	/** Time until commits flow again, excluding WAL replay. */
-	public String time() {
+	public Message time() {
 		double minutes = minutes();
-		return (minutes < 90) ? Math.round(minutes) + " min" : String.format(Locale.ROOT, "%.1f h", minutes / 60);
+		return (minutes < 90) ? Message.of("unit.minutes", Math.round(minutes))
+				: Message.of("unit.hours", Decimal.of(minutes / 60, 1));
 	}
 
 	/** Describes the result of {@link #ofReplica}. */
-	public String asRebuild() {
-		String[] numberAndUnit = time().split(" ");
-		return Messages.text("rebuild.from-backups-" + numberAndUnit[1], String.valueOf(this.gigabytes),
-				numberAndUnit[0], String.valueOf(this.link));
+	public Message asRebuild() {
+		return Message.of("rebuild.from-backups", this.gigabytes, time(), this.link);
 	}
 
 	/**

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.pghaadvisor.text.Message;
 
 /**
  * A question's position in the wizard and the conditions for showing it.
@@ -144,6 +145,14 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 						.filter((option) -> !questionnaire.question(entry.getKey()).accepts(option))
 					: Stream.of(entry.getKey()))
 			.toList();
+	}
+
+	public Message shortLabel() {
+		return Message.written("question." + this.question + ".label", this.label);
+	}
+
+	public Message origin() {
+		return Message.written("question." + this.question + ".note", this.derive.map(Derivation::note).orElse(""));
 	}
 
 }

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.yaml.Nearest;
 import dev.pghaadvisor.yaml.PlainText;
 
@@ -75,6 +76,30 @@ public record Question(String id, String text, String why, Kind kind, List<Optio
 			}
 		}
 		throw new IllegalArgumentException("No option " + id + " in " + this.id);
+	}
+
+	public Message wording() {
+		return Message.written(key("text"), this.text);
+	}
+
+	public Message whyAsked() {
+		return Message.written(key("why"), this.why);
+	}
+
+	public Message whyAssumed() {
+		return Message.written(key("not-sure"), this.notSure.because());
+	}
+
+	public Message labelOf(Option option) {
+		return Message.written(key(option.id() + ".label"), option.label());
+	}
+
+	public Message meaningOf(Option option) {
+		return Message.written(key(option.id() + ".meaning"), option.meaning());
+	}
+
+	private String key(String field) {
+		return "question." + this.id + "." + field;
 	}
 
 	/** The answers that can help with a requirement, if they replace the given one. */

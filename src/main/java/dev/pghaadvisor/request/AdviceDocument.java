@@ -90,7 +90,7 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 
 		static FindingDocument of(Finding finding) {
 			return new FindingDocument(finding.rule(), finding.effect().word(), finding.effect().detail(),
-					finding.answers(), finding.because(), finding.sources());
+					finding.answers(), finding.because().english(), finding.sources());
 		}
 
 	}
@@ -98,9 +98,9 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 	public record NoticeDocument(String rule, String message, String change, String because, List<RuleSource> sources) {
 
 		static NoticeDocument of(Finding finding, Recommendation recommendation) {
-			return new NoticeDocument(finding.rule(), finding.message(),
-					recommendation.explanation().remedy(finding).map(Remedy::inYaml).orElse(finding.change()),
-					finding.because(), finding.sources());
+			return new NoticeDocument(finding.rule(), finding.message().english(),
+					recommendation.explanation().remedy(finding).map(Remedy::inYaml).orElse(finding.change().english()),
+					finding.because().english(), finding.sources());
 		}
 
 	}

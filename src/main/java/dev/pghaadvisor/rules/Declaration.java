@@ -2,6 +2,8 @@ package dev.pghaadvisor.rules;
 
 import java.util.List;
 
+import dev.pghaadvisor.text.Message;
+
 /**
  * A setting that rules can set.
  *
@@ -16,5 +18,5 @@ import java.util.List;
  * @param sources the sources that support the default
  */
 public record Declaration(String key, List<String> values, String standard, boolean lastWins, String follows,
-		String because, List<RuleSource> sources) {
+		Message because, List<RuleSource> sources) {
 }

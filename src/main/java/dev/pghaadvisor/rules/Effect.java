@@ -3,8 +3,7 @@ package dev.pghaadvisor.rules;
 import java.util.Map;
 import java.util.Optional;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
+import dev.pghaadvisor.text.Message;
 
 /** The effect that a rule has when it fires. */
 public sealed interface Effect {
@@ -16,17 +15,28 @@ public sealed interface Effect {
 
 	/** A short form of the effect, such as "full +2" or "ttl = 20". */
 	default String detail() {
-		return message();
+		return message().english();
+	}
+
+	/** The effect as the pages tell it, such as "favour full +2". */
+	default Message told() {
+		if (this instanceof Favour favour) {
+			return Message.of("rule-effect.favour-" + favour.design().id(), favour.weight());
+		}
+		if (side().isPresent()) {
+			return Message.of("rule-effect." + word());
+		}
+		return Message.of("rule-effect." + word(), (this instanceof SetValue) ? detail() : message());
 	}
 
 	/** The headline, or empty if there is none. */
-	default String message() {
-		return "";
+	default Message message() {
+		return Message.NONE;
 	}
 
 	/** The suggested fix for a warning or blocker. Empty if no fix is known. */
-	default String change() {
-		return "";
+	default Message change() {
+		return Message.NONE;
 	}
 
 	/** How much a warning matters. */
@@ -162,9 +172,9 @@ public sealed interface Effect {
 	}
 
 	/** A warning, with an optional fix in {@code change}. */
-	record Warn(String message, String change, Harm harm, Map<String, String> fix) implements Effect {
+	record Warn(Message message, Message change, Harm harm, Map<String, String> fix) implements Effect {
 
-		public Warn(String message, String change) {
+		public Warn(Message message, Message change) {
 			this(message, change, Harm.MODERATE, Map.of());
 		}
 
@@ -174,10 +184,9 @@ public sealed interface Effect {
 	 * An alternative to consider before building the cluster, shown beside the verdict. A
 	 * suggestion is treated as a warning.
 	 */
-	record Suggest(String message, String change,
-			@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> fix) implements Effect {
+	record Suggest(Message message, Message change, Map<String, String> fix) implements Effect {
 
-		public Suggest(String message, String change) {
+		public Suggest(Message message, Message change) {
 			this(message, change, Map.of());
 		}
 
@@ -187,9 +196,9 @@ public sealed interface Effect {
 	 * Warns of a missed target. This effect comes only from forecasts, never from rule
 	 * files.
 	 */
-	record Miss(String message, String change, Map<String, String> fix) implements Effect {
+	record Miss(Message message, Message change, Map<String, String> fix) implements Effect {
 
-		public Miss(String message, String change) {
+		public Miss(Message message, Message change) {
 			this(message, change, Map.of());
 		}
 
@@ -198,7 +207,7 @@ public sealed interface Effect {
 	/**
 	 * Rules out both designs. {@code change} describes how to make a design possible.
 	 */
-	record Block(String message, String change) implements Effect {
+	record Block(Message message, Message change) implements Effect {
 
 		@Override
 		public String word() {

@@ -6,7 +6,6 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.text.Message;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A rule that fired.
@@ -16,10 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param answers the answers that triggered the rule
  * @param because the rule's reason
  * @param sources the sources that the rule cites
- * @param words the sentences with their keys, or null if they only exist as English text
  */
-public record Finding(String rule, Kind kind, Effect effect, Map<String, String> answers, String because,
-		List<RuleSource> sources, @Nullable Words words) {
+public record Finding(String rule, Kind kind, Effect effect, Map<String, String> answers, Message because,
+		List<RuleSource> sources) {
 
 	/** What a warning is about, which decides where it appears. */
 	public enum Kind implements Named {
@@ -42,49 +40,35 @@ public record Finding(String rule, Kind kind, Effect effect, Map<String, String>
 
 	}
 
-	public Finding(String rule, Effect effect, Map<String, String> answers, String because, List<RuleSource> sources) {
-		this(rule, Kind.ofRule(rule), effect, answers, because, sources, null);
+	public Finding(String rule, Effect effect, Map<String, String> answers, Message because, List<RuleSource> sources) {
+		this(rule, Kind.ofRule(rule), effect, answers, because, sources);
 	}
 
-	/** A warning that no rule file has. */
+	/** A warning that comes from code instead of a rule. */
 	public static Finding notice(String id, Kind kind, Harm harm, Words words) {
-		return new Finding(id, kind,
-				new Effect.Warn(words.message().english(), words.change().english(), harm, Map.of()), Map.of(),
-				words.because().english(), List.of(), words);
+		return new Finding(id, kind, new Effect.Warn(words.message(), words.change(), harm, Map.of()), Map.of(),
+				words.because(), List.of());
 	}
 
-	/** The headline, with its key if it has one. */
-	public Message headline() {
-		return (this.words != null) ? this.words.message() : Message.plain(message());
-	}
-
-	/** The message without its full stop. Rule files have no separate title. */
-	public String heading() {
-		return message().replaceFirst("[.]$", "");
-	}
-
-	/**
-	 * Text for a config file comment: the triggering answers, then the reason. It doesn't
-	 * say who chose them, because answers.yaml doesn't, and must give the same files
-	 * again.
-	 */
-	public String explained() {
+	/** The reason, after the answers that led to it. */
+	public Message explained() {
 		if (this.answers.isEmpty()) {
 			return this.because;
 		}
-		return this.answers.entrySet()
+		String given = this.answers.entrySet()
 			.stream()
 			.map((entry) -> entry.getKey() + " = " + entry.getValue())
-			.collect(Collectors.joining(", ", "From answers.yaml: ", ". ")) + this.because;
+			.collect(Collectors.joining(", "));
+		return Message.of("setting.from-answers", given).then(this.because);
 	}
 
 	/** The headline, or empty if the effect has none. */
-	public String message() {
+	public Message message() {
 		return this.effect.message();
 	}
 
 	/** The suggested fix for a warning or blocker. Empty if no fix is known. */
-	public String change() {
+	public Message change() {
 		return this.effect.change();
 	}
 

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 
 import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves each setting to a single value. */
@@ -107,7 +108,7 @@ final class Resolver {
 			String answer = answers.options().getOrDefault(declaration.follows(), declaration.standard());
 			if (!answer.equals(declaration.standard()) && values.putIfAbsent(key, answer) == null) {
 				reasons.put(key, new Finding("default-" + key, new Effect.SetValue(key, answer),
-						Map.of(declaration.follows(), answer), "You chose this value.", declaration.sources()));
+						Map.of(declaration.follows(), answer), Message.of("setting.chosen"), declaration.sources()));
 			}
 			if (values.putIfAbsent(key, declaration.standard()) == null) {
 				reasons.put(key, Objects.requireNonNull(this.defaults.get(key)));

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param traits where and when the rule's warning appears
  */
 public record Rule(String id, String file, Map<String, Set<String>> when, Set<Design> design, Set<Failover> failover,
-		List<Effect> effects, String because, Optional<String> lead, List<RuleSource> sources, WarningTraits traits) {
+		List<Effect> effects, Message because, Optional<Message> lead, List<RuleSource> sources, WarningTraits traits) {
 
 	public Rule {
 		Map<String, Set<String>> ordered = new LinkedHashMap<>();
@@ -43,9 +44,13 @@ public record Rule(String id, String file, Map<String, Set<String>> when, Set<De
 		failover = Set.copyOf(failover);
 		effects = List.copyOf(new ArrayList<>(effects));
 		sources = List.copyOf(sources);
-		if (effects.isEmpty() || because.isBlank() || sources.isEmpty()) {
+		if (effects.isEmpty() || because.isEmpty() || sources.isEmpty()) {
 			throw new IllegalArgumentException("A rule needs an effect, a reason and a source: " + id);
 		}
+	}
+
+	static Message text(String rule, String field, String english) {
+		return Message.written("rule." + rule + "." + field, english);
 	}
 
 	/** Returns whether the rule influences the choice of design. */

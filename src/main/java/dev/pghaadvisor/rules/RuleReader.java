@@ -16,6 +16,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Questionnaire;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.yaml.Nearest;
 import dev.pghaadvisor.yaml.YamlReader;
 import tools.jackson.databind.JsonNode;
@@ -59,20 +60,21 @@ final class RuleReader {
 
 	}
 
-	/** YAML binding of a warning. */
 	record WrittenWarning(String message, @JsonSetter(nulls = Nulls.AS_EMPTY) String change, Optional<Harm> harm,
 			@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> fix) {
+	}
 
-		Effect effect() {
-			return new Effect.Warn(this.message, this.change, this.harm.orElse(Harm.MODERATE), this.fix);
-		}
+	record WrittenSuggestion(String message, String change,
+			@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> fix) {
+	}
 
+	record WrittenBlock(String message, String change) {
 	}
 
 	/** The effects of a rule, by keyword. */
 	record Then(Optional<Design> require, Optional<Design> suffice, Optional<Failover> failover,
 			Optional<Effect.Favour> favour, @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> set,
-			Optional<WrittenWarning> warn, Optional<Effect.Suggest> suggest, Optional<Effect.Block> block) {
+			Optional<WrittenWarning> warn, Optional<WrittenSuggestion> suggest, Optional<WrittenBlock> block) {
 
 		Then {
 			if (require.filter(Design.SIMPLE::equals).isPresent() || suffice.filter(Design.FULL::equals).isPresent()) {
@@ -83,16 +85,19 @@ final class RuleReader {
 			}
 		}
 
-		List<Effect> effects() {
+		List<Effect> effects(String rule) {
 			List<Effect> effects = new ArrayList<>();
 			this.require.ifPresent((design) -> effects.add(new Effect.RequireFull()));
 			this.suffice.ifPresent((design) -> effects.add(new Effect.SimpleSuffices()));
 			this.failover.ifPresent((kind) -> effects.add(new Effect.ManualFailover()));
 			this.favour.ifPresent(effects::add);
 			this.set.forEach((setting, value) -> effects.add(new Effect.SetValue(setting, value)));
-			this.warn.map(WrittenWarning::effect).ifPresent(effects::add);
-			this.suggest.ifPresent(effects::add);
-			this.block.ifPresent(effects::add);
+			this.warn.ifPresent((one) -> effects.add(new Effect.Warn(Rule.text(rule, "message", one.message()),
+					Rule.text(rule, "change", one.change()), one.harm().orElse(Harm.MODERATE), one.fix())));
+			this.suggest.ifPresent((one) -> effects.add(new Effect.Suggest(Rule.text(rule, "message", one.message()),
+					Rule.text(rule, "change", one.change()), one.fix())));
+			this.block.ifPresent((one) -> effects.add(new Effect.Block(Rule.text(rule, "message", one.message()),
+					Rule.text(rule, "change", one.change()))));
 			return effects;
 		}
 
@@ -111,8 +116,10 @@ final class RuleReader {
 				if (lastWins) {
 					knows(entry, "word", written.ofSeveral(), List.of("last"));
 				}
-				this.declarations.put(key, new Declaration(key, written.values(), written.standard(), lastWins,
-						written.follows(), written.because(), sources(entry, written.sources())));
+				this.declarations.put(key,
+						new Declaration(key, written.values(), written.standard(), lastWins, written.follows(),
+								Message.written("setting." + key + ".because", written.because()),
+								sources(entry, written.sources())));
 			}
 		});
 	}
@@ -153,7 +160,7 @@ final class RuleReader {
 				when.put(question, new LinkedHashSet<>(named));
 			}
 		});
-		List<Effect> effects = written.then().effects();
+		List<Effect> effects = written.then().effects(written.id());
 		if (!designs.isEmpty() && effects.stream().anyMatch(Effect::decides)) {
 			this.yaml.problem(entry, "A rule that decides the design cannot have a condition on the design");
 		}
@@ -179,7 +186,8 @@ final class RuleReader {
 		}
 		else if (!cited.isEmpty()) {
 			this.rules.add(new Rule(written.id(), this.yaml.file(entry), when, designs, failover, effects,
-					written.because(), written.lead(), cited,
+					Rule.text(written.id(), "because", written.because()),
+					written.lead().map((lead) -> Rule.text(written.id(), "lead", lead)), cited,
 					new WarningTraits(written.onlyWithPlaybooks().orElse(false), written.denies(), written.repeats(),
 							written.losesCommits().orElse(false), written.normalInALab().orElse(false))));
 		}

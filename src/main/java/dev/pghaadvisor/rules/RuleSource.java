@@ -2,6 +2,8 @@ package dev.pghaadvisor.rules;
 
 import java.util.regex.Pattern;
 
+import dev.pghaadvisor.text.Message;
+
 /** A document that a rule cites. */
 public record RuleSource(String id, String title, String url) {
 
@@ -11,6 +13,11 @@ public record RuleSource(String id, String title, String url) {
 		if (!URL.matcher(url).matches()) {
 			throw new IllegalArgumentException("Expected https://... or a path under docs/");
 		}
+	}
+
+	/** The manual's pages have a title in each language, and other sites keep theirs. */
+	public Message heading() {
+		return Message.written(this.url.startsWith("docs/") ? "source." + this.id + ".title" : "", this.title);
 	}
 
 }

@@ -5,6 +5,7 @@ import java.util.Map;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.pghaadvisor.text.Message;
 
 /**
  * A test case for the rules: a realistic situation and the expected recommendation.
@@ -26,6 +27,18 @@ public record Situation(String id, String title, String told, Map<String, String
 
 	public Situation {
 		says = List.copyOf(says);
+	}
+
+	public Message heading() {
+		return Message.written("situation." + this.id + ".title", this.title);
+	}
+
+	public Message story() {
+		return Message.written("situation." + this.id + ".told", this.told);
+	}
+
+	public Message reason() {
+		return Message.written("situation." + this.id + ".because", this.because);
 	}
 
 }

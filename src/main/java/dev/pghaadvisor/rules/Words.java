@@ -10,7 +10,7 @@ import dev.pghaadvisor.text.Message;
 public record Words(Message message, Message change, Message because) {
 
 	public Words {
-		if (message.english().isBlank() || because.english().isBlank()) {
+		if (message.isEmpty() || because.isEmpty()) {
 			throw new IllegalArgumentException("A finding needs a message and a reason");
 		}
 	}

@@ -15,6 +15,10 @@ public record Decimal(BigDecimal value) {
 		return new Decimal(BigDecimal.valueOf(value).setScale(places, RoundingMode.HALF_UP));
 	}
 
+	public static Decimal of(String digits) {
+		return new Decimal(new BigDecimal(digits));
+	}
+
 	/** Drops zeros at the end. */
 	public Decimal trimmed() {
 		return new Decimal(this.value.stripTrailingZeros());

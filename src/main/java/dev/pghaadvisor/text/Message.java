@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import gg.jte.Content;
+import gg.jte.TemplateOutput;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param arguments names, numbers, other messages, {@link Joined} and {@link Decimal}
  * @param written the English if a rule file or the user wrote it, and otherwise null
  */
-public record Message(String key, List<Object> arguments, @Nullable String written) {
+public record Message(String key, List<Object> arguments, @Nullable String written) implements Content {
 
 	/** No text. */
 	public static final Message NONE = plain("");
@@ -82,6 +84,12 @@ public record Message(String key, List<Object> arguments, @Nullable String writt
 		return "".equals(this.written);
 	}
 
+	/** Whether this is the other message, or has it among its sentences. */
+	public boolean includes(Message other) {
+		return equals(other)
+				|| this.arguments.stream().anyMatch((one) -> one instanceof Message part && part.includes(other));
+	}
+
 	/**
 	 * The text for the API, the command line and the generated files.
 	 * @throws org.springframework.context.NoSuchMessageException if a key doesn't exist
@@ -89,6 +97,12 @@ public record Message(String key, List<Object> arguments, @Nullable String writt
 	@JsonValue
 	public String english() {
 		return Wording.PLAIN.of(this);
+	}
+
+	/** Lets the templates of generated files print a message. */
+	@Override
+	public void writeTo(TemplateOutput output) {
+		output.writeContent(english());
 	}
 
 	@Override

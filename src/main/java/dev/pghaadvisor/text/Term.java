@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * @param words the term's spellings
  * @param program whether the term is the name of a program, which a cluster might not run
  */
-public record Term(Pattern words, boolean program, String meaning) {
+public record Term(Pattern words, boolean program, Message meaning) {
 
 	private static final List<Term> ALL = List.of(of("simple design", false, "term.simple"),
 			of("full design", false, "term.full"), of("Patroni", true, "term.patroni"), of("etcd", true, "term.etcd"),
@@ -31,8 +31,7 @@ public record Term(Pattern words, boolean program, String meaning) {
 		.toList();
 
 	private static Term of(String words, boolean program, String key) {
-		return new Term(Pattern.compile("\\b(" + words + ")\\b", Pattern.CASE_INSENSITIVE), program,
-				Messages.text(key));
+		return new Term(Pattern.compile("\\b(" + words + ")\\b", Pattern.CASE_INSENSITIVE), program, Message.of(key));
 	}
 
 	/** The terms in a text, except programs that the cluster doesn't run. */

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.text.Messages;
 
 /** Lets a test name a sentence by its key and arguments, so that it can be reworded. */
@@ -50,6 +51,10 @@ public final class Sentences {
 		return Stream.of(format.format(arguments).split(ANY))
 			.max(byArguments.thenComparingInt(String::length))
 			.orElseThrow();
+	}
+
+	public static List<String> english(List<Message> messages) {
+		return messages.stream().map(Message::english).toList();
 	}
 
 	/**

@@ -86,7 +86,7 @@ public record Layout(Advice advice, Shape shape, @Nullable Nodes before, int unu
 
 	/** Marks the layout as the request's choice, and not the advisor's. */
 	public Layout imposed(Message because) {
-		return this.advice.given().isPresent() ? this : with(this.advice.imposed(because.english()));
+		return this.advice.given().isPresent() ? this : with(this.advice.imposed(because));
 	}
 
 }

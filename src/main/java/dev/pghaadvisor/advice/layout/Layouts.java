@@ -24,7 +24,6 @@ import dev.pghaadvisor.rules.Failover;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 
 /** Turns roles into a {@link Layout}, with the rules' advice for exactly those hosts. */
 public final class Layouts {
@@ -62,8 +61,7 @@ public final class Layouts {
 		}
 		return new Layouts(this.book, this.asked, (answers) -> {
 			Advice advice = adviseIn(wish, answers);
-			return (advice.design() == ruled(answers).design()) ? advice
-					: advice.imposed(Message.of("chosen.because").english());
+			return (advice.design() == ruled(answers).design()) ? advice : advice.imposed(Message.of("chosen.because"));
 		});
 	}
 
@@ -115,7 +113,7 @@ public final class Layouts {
 		}
 		Advice asIf = ruled.given().isEmpty() ? ruled : asIf(answers, nodes.design());
 		Advice advice = ofCluster(asIf, new Built(nodes, entry(ruled, nodes)),
-				ruled.given().orElse(Messages.text("size.smallest")));
+				ruled.given().orElse(Message.of("size.smallest")));
 		return Layout.of(ruled.given().isPresent() ? advice : advice.chosenBy(Sizes.RULE), nodes);
 	}
 
@@ -125,8 +123,8 @@ public final class Layouts {
 		Answers answers = open.knowing(Layout.facts(nodes));
 		Advice asIf = this.book.asIf(answers, nodes.design(), nodes.failover());
 		return Layout.of(nodes.single()
-				? asIf.fixed(settings(this.book.settings(answers, nodes.design()), answers, built), because.english())
-				: ofCluster(asIf, built, because.english()), nodes);
+				? asIf.fixed(settings(this.book.settings(answers, nodes.design()), answers, built), because)
+				: ofCluster(asIf, built, because), nodes);
 	}
 
 	/** Gives other roles the usual entry point. One server has none to pass on. */
@@ -141,15 +139,14 @@ public final class Layouts {
 	}
 
 	/** Corrects the rules' settings for a layout that they didn't choose. */
-	private static Advice ofCluster(Advice asIf, Built built, String because) {
+	private static Advice ofCluster(Advice asIf, Built built, Message because) {
 		Advice advice = asIf.fixed(settings(asIf.settings(), asIf.answers(), built), because);
 		// With three database hosts in three sites, every replica is in another site.
 		int fewest = (asIf.answers().get(HostFailures.CHOICE) == HostFailures.TWO) ? 3 : 4;
 		// Patroni's file quotes this reason, so it can't depend on who chose the layout.
 		return (built.nodes().databases() < fewest
 				&& "2".equals(asIf.settings().asMap().get(Synchronous.NODE_COUNT.id())))
-						? advice.overriding(Map.of(Synchronous.NODE_COUNT.id(), "1"),
-								Messages.text("layout.one-confirms"))
+						? advice.overriding(Map.of(Synchronous.NODE_COUNT.id(), "1"), Message.of("layout.one-confirms"))
 						: advice;
 	}
 

@@ -18,7 +18,6 @@ import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
-import dev.pghaadvisor.rules.Words;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -121,8 +120,8 @@ record DesignContest(Intent intent, Layouts favoured, Search search) {
 
 	private static Upset upset(String id, Layout winner, Cause.ByNeed cause, Message reason) {
 		Map<String, String> answer = Map.of(cause.question(), winner.advice().answers().option(cause.question()));
-		Finding finding = new Finding(id, Finding.Kind.LAYOUT, new Effect.Prevail(winner.design()), answer,
-				reason.english(), List.of(), new Words(reason, Message.NONE, reason));
+		Finding finding = new Finding(id, Finding.Kind.LAYOUT, new Effect.Prevail(winner.design()), answer, reason,
+				List.of());
 		return new Upset(winner.because(Subject.DESIGN, cause), finding);
 	}
 

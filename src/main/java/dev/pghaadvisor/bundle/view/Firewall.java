@@ -23,7 +23,7 @@ public final class Firewall {
 	private static Rule rule(InboundRule rule) {
 		String sources = "ip saddr " + rule.sources().stream().collect(Collectors.joining(", ", "{ ", " }"));
 		String what = rule.protocol().equals("vrrp") ? "meta l4proto 112" : "tcp dport " + rule.port();
-		return new Rule(sources + " " + what, rule.purpose());
+		return new Rule(sources + " " + what, rule.purpose().english());
 	}
 
 	/**

@@ -281,7 +281,7 @@ public final class HostView {
 		return this.plan.postgres()
 			.in(scope)
 			.stream()
-			.map((setting) -> new Value(setting.name(), setting.value(), setting.because()))
+			.map((setting) -> new Value(setting.name(), setting.value(), setting.because().english()))
 			.toList();
 	}
 
@@ -308,7 +308,7 @@ public final class HostView {
 	 */
 	public <T> Value chosen(String name, Choice.Ruled<T> choice) {
 		Chosen<T> chosen = this.plan.advice().settings().get(choice);
-		return new Value(name, String.valueOf(chosen.value()), chosen.reason().explained());
+		return new Value(name, String.valueOf(chosen.value()), chosen.reason().explained().english());
 	}
 
 	public String yaml(String text) {

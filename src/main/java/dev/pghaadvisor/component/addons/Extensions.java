@@ -22,6 +22,7 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Message;
 
 /** Extensions that PostgreSQL loads at startup. */
 public final class Extensions implements Component {
@@ -82,17 +83,17 @@ public final class Extensions implements Component {
 		List<Setting> settings = new ArrayList<>();
 		if (!names.isEmpty()) {
 			settings.add(new Setting("shared_preload_libraries", String.join(",", names),
-					"Every member loads the libraries that you listed.", Scope.DCS));
+					Message.of("setting.preload-libraries"), Scope.DCS));
 		}
 		if (names.contains("pg_stat_statements")) {
-			settings.add(new Setting("pg_stat_statements.track_utility", "off",
-					"Statements that change roles can contain passwords.", Scope.DCS));
+			settings.add(new Setting("pg_stat_statements.track_utility", "off", Message.of("setting.track-utility"),
+					Scope.DCS));
 		}
 		if (names.contains("pg_cron")) {
 			settings.add(new Setting("cron.database_name", inventory.database().value(),
-					"pg_cron can only be created in this database.", Scope.DCS));
-			settings.add(new Setting("cron.use_background_workers", "on",
-					"Jobs run without logging in, so they need no password.", Scope.DCS));
+					Message.of("setting.cron-database"), Scope.DCS));
+			settings
+				.add(new Setting("cron.use_background_workers", "on", Message.of("setting.cron-workers"), Scope.DCS));
 		}
 		return settings;
 	}
@@ -100,17 +101,15 @@ public final class Extensions implements Component {
 	@Override
 	public List<Finding> concerns(ClusterPlan plan) {
 		if (hasApacheTimescale(plan)) {
-			return List.of(new Finding("timescaledb-is-the-apache-edition", new Effect.Warn(
-					"This TimescaleDB package has no compression, retention policies or continuous aggregates.",
-					"To use them, add the vendor's apt repository to the database hosts. Then enter the library as timescaledb=timescaledb-2-postgresql-%d."
-						.formatted(plan.shape().platform().postgresql())),
-					Map.of(), "Debian and PGDG only package TimescaleDB's Apache edition.", List.of()));
+			return List.of(new Finding("timescaledb-is-the-apache-edition",
+					new Effect.Warn(Message.of("timescale"),
+							Message.of("timescale.change", plan.shape().platform().postgresql())),
+					Map.of(), Message.of("timescale.because"), List.of()));
 		}
 		return (isIn(plan.shape(), plan.advice().settings()) && names(plan).isEmpty() && !plan.inventory().isExample())
 				? List.of(new Finding("no-library-is-listed",
-						new Effect.Warn("You haven't listed any libraries to preload.",
-								"List the libraries when you enter your hosts."),
-						Map.of(), "The generated files leave shared_preload_libraries unchanged.", List.of()))
+						new Effect.Warn(Message.of("no-library"), Message.of("no-library.change")), Map.of(),
+						Message.of("no-library.because"), List.of()))
 				: List.of();
 	}
 

@@ -20,6 +20,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Installs exporters on the hosts and generates config files for an existing Prometheus
@@ -80,7 +81,7 @@ public final class Monitoring implements Component {
 	}
 
 	private static Flow metrics(Party hosts, int port) {
-		return Flow.tcp(Party.MONITORING, hosts, port, "metrics");
+		return Flow.tcp(Party.MONITORING, hosts, port, Message.of("port.metrics"));
 	}
 
 	@Override

@@ -21,7 +21,7 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Settings;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 /**
  * A replica that serves long-running reports and is never promoted.
@@ -78,9 +78,8 @@ public final class Reporting implements Component {
 
 	@Override
 	public List<Flow> flows(Shape shape) {
-		return (shape.design() == Design.FULL)
-				? List.of(Flow.tcp(Flow.Party.APPLICATIONS, Flow.Party.HAPROXY, Ports.HAPROXY_REPORTS, "reports"))
-				: List.of();
+		return (shape.design() == Design.FULL) ? List.of(Flow.tcp(Flow.Party.APPLICATIONS, Flow.Party.HAPROXY,
+				Ports.HAPROXY_REPORTS, Message.of("port.reports"))) : List.of();
 	}
 
 	@Override
@@ -97,14 +96,11 @@ public final class Reporting implements Component {
 		Effect warn = included
 				? new Effect.Suggest(
 						host(plan).equals(plan.with(Role.POSTGRESQL).get(plan.shape().nodes().databases() - 1))
-								? "The last database host serves reports and can't be promoted."
-								: "One database host serves reports and can't be promoted.",
-						"The reporting replica's data can be hours old. Leave room on its disk for %d hours of WAL. "
-							.formatted(LONGEST) + Messages.text("reporting.not-ordered"))
-				: new Effect.Suggest("Not included: a reporting replica.", "Add a third database host.");
+								? Message.of("reporting.last-host") : Message.of("reporting.one-host"),
+						Message.of("reporting.old-data", LONGEST).then(Message.of("reporting.not-ordered")))
+				: new Effect.Suggest(Message.of("reporting.lacking"), Message.of("reporting.lacking.change"));
 		return List.of(new Finding(included ? "reports-get-a-replica" : "reports-need-a-third-host", warn, Map.of(),
-				"A replica can pause replay for a report, but then it's too far behind to take over.",
-				List.of(SOURCE)));
+				Message.of("reporting.because"), List.of(SOURCE)));
 	}
 
 }

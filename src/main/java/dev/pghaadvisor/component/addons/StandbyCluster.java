@@ -21,7 +21,7 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Settings;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 /**
  * A second cluster that follows the first, and the program that swaps their roles.
@@ -95,21 +95,18 @@ public final class StandbyCluster implements Component {
 			return List.of();
 		}
 		if (!OtherSite.isPossible(plan.shape())) {
-			return warning("standby-has-no-files", Harm.GRAVE, "The files don't include the standby.", (plan.shape()
-				.platform()
-				.smallZip() && !plan.shape().hasExistingEtcd()) ? Messages.text("small-zip.standby.change")
-						: "Choose Debian or Ubuntu and the bundle's own etcd, or set up Patroni's standby_cluster yourself.",
-					"The standby needs its own etcd, and playbooks that can install it.");
+			return warning("standby-has-no-files", Harm.GRAVE, Message.of("standby.no-files"),
+					(plan.shape().platform().smallZip() && !plan.shape().hasExistingEtcd())
+							? Message.of("small-zip.standby.change") : Message.of("standby.no-files.change"),
+					Message.of("standby.no-files.because"));
 		}
 		if (OtherSite.of(plan).isEmpty()) {
-			return warning("standby-lacks-hosts", Harm.GRAVE, "The files don't include the standby yet.",
-					"Enter the standby hosts with your other hosts, or as standbyHosts in answers.yaml.",
-					"Both clusters need each other's addresses.");
+			return warning("standby-lacks-hosts", Harm.GRAVE, Message.of("standby.no-hosts"),
+					Message.of("standby.no-hosts.change"), Message.of("standby.no-hosts.because"));
 		}
-		List<Finding> risks = new ArrayList<>(warning("losing-the-leading-site", Harm.SERIOUS,
-				Messages.text("standby.unrehearsed"),
-				"Decide who runs promote.yml, and how applications reach the standby. Rehearse it as described in STANDBY.md.",
-				"The standby replicates asynchronously, so it lacks any commit that hasn't reached it yet. Losing the standby doesn't stop writes."));
+		List<Finding> risks = new ArrayList<>(
+				warning("losing-the-leading-site", Harm.SERIOUS, Message.of("standby.unrehearsed"),
+						Message.of("standby.unrehearsed.change"), Message.of("standby.unrehearsed.because")));
 		OtherSite other = OtherSite.of(plan).orElseThrow();
 		if (other.shape().single() && !plan.shape().single()) {
 			risks.addAll(warning("standby-is-one-server"));
@@ -121,11 +118,10 @@ public final class StandbyCluster implements Component {
 	}
 
 	private static List<Finding> warning(String id) {
-		return warning(id, Harm.SERIOUS, Messages.text(id), Messages.text(id + ".change"),
-				Messages.text(id + ".because"));
+		return warning(id, Harm.SERIOUS, Message.of(id), Message.of(id + ".change"), Message.of(id + ".because"));
 	}
 
-	private static List<Finding> warning(String id, Harm harm, String message, String change, String because) {
+	private static List<Finding> warning(String id, Harm harm, Message message, Message change, Message because) {
 		return List.of(new Finding(id, new Effect.Warn(message, change, harm, Map.of()), Map.of(), because, SOURCES));
 	}
 

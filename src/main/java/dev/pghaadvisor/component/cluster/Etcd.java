@@ -16,6 +16,7 @@ import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Message;
 
 /** etcd, which stores Patroni's leader key. */
 public final class Etcd implements Component {
@@ -71,8 +72,8 @@ public final class Etcd implements Component {
 
 	@Override
 	public List<Flow> flows(Shape shape) {
-		return List.of(Flow.tcp(Party.ETCD, Party.ETCD, Ports.ETCD_CLIENT, "health checks by etcdctl"),
-				Flow.tcp(Party.ETCD, Party.ETCD, Ports.ETCD_PEER, "etcd members"));
+		return List.of(Flow.tcp(Party.ETCD, Party.ETCD, Ports.ETCD_CLIENT, Message.of("port.etcdctl")),
+				Flow.tcp(Party.ETCD, Party.ETCD, Ports.ETCD_PEER, Message.of("port.etcd-members")));
 	}
 
 	@Override

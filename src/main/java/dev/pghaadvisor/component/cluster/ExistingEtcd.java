@@ -16,7 +16,7 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Settings;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 /** The credentials and checks for an etcd that the bundle doesn't install. */
 public final class ExistingEtcd implements Component {
@@ -58,22 +58,19 @@ public final class ExistingEtcd implements Component {
 		if (!plan.shape().hasExistingEtcd()) {
 			return List.of();
 		}
-		List<Finding> findings = new ArrayList<>(List.of(new Finding("existing-etcd-is-yours", new Effect.Warn(
-				"Failovers depend on your etcd.",
-				"Run at least three members, turn on compaction, and let only Patroni write below the cluster's namespace."),
-				Map.of(),
-				"The forecasts assume that etcd keeps its quorum. Anyone who can write to these keys controls the cluster.",
-				List.of())));
+		List<Finding> findings = new ArrayList<>(List.of(new Finding("existing-etcd-is-yours",
+				new Effect.Warn(Message.of("etcd.yours"), Message.of("etcd.yours.change")), Map.of(),
+				Message.of("etcd.yours.because"), List.of())));
 		if (plan.inventory().get(InventoryFields.ETCD_ENDPOINTS).size() == 1) {
 			findings.add(new Finding("existing-etcd-has-one-endpoint",
-					new Effect.Warn("Patroni knows only one etcd endpoint.", "List every member."), Map.of(),
-					"Patroni can't start while that endpoint is down.", List.of()));
+					new Effect.Warn(Message.of("etcd.one-endpoint"), Message.of("etcd.one-endpoint.change")), Map.of(),
+					Message.of("etcd.one-endpoint.because"), List.of()));
 		}
 		Platform platform = plan.shape().platform();
 		if (!platform.pgdg() && !platform.has("patroni", "4.1")) {
 			findings.add(new Finding("existing-etcd-password-needs-newer-patroni",
-					new Effect.Warn(Messages.text("etcd.password"), Messages.text("etcd.password.change")), Map.of(),
-					Messages.text("etcd.password.because"), List.of(new RuleSource("patroni-releases",
+					new Effect.Warn(Message.of("etcd.password"), Message.of("etcd.password.change")), Map.of(),
+					Message.of("etcd.password.because"), List.of(new RuleSource("patroni-releases",
 							"Patroni: release notes", "https://patroni.readthedocs.io/en/latest/releases.html"))));
 		}
 		return findings;

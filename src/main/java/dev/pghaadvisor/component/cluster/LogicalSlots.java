@@ -14,6 +14,7 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Message;
 
 /** Logical replication slots that Patroni keeps across failovers. */
 public final class LogicalSlots implements Component {
@@ -40,18 +41,15 @@ public final class LogicalSlots implements Component {
 	@Override
 	public List<PostgresSettings.Setting> settings(Advice advice, Shape shape, Inventory inventory) {
 		return inventory.logicalSlots().isEmpty() ? List.of() : List.of(new PostgresSettings.Setting("wal_level",
-				"logical", "Logical replication slots need this level.", PostgresSettings.Scope.DCS));
+				"logical", Message.of("setting.wal-level.logical"), PostgresSettings.Scope.DCS));
 	}
 
 	@Override
 	public List<Finding> concerns(ClusterPlan plan) {
-		return plan.inventory().logicalSlots().isEmpty() ? List.of() : List.of(new Finding(
-				"logical-slots-repeat-changes",
-				new Effect.Warn("After a failover, a logical slot can send some changes twice.",
-						"Let consumers skip changes that they have seen. Keep them running, or their slots hold back WAL and vacuum."),
-				Map.of(),
-				"Patroni advances the replicas' copies of a slot once per loop, and turns on hot_standby_feedback there.",
-				SOURCES));
+		return plan.inventory().logicalSlots().isEmpty() ? List.of()
+				: List.of(new Finding("logical-slots-repeat-changes",
+						new Effect.Warn(Message.of("logical-slots"), Message.of("logical-slots.change")), Map.of(),
+						Message.of("logical-slots.because"), SOURCES));
 	}
 
 }

@@ -17,7 +17,7 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Settings;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 /** The PostgreSQL settings that the user chose, which override all others. */
 public final class OwnSettings implements Component {
@@ -60,11 +60,11 @@ public final class OwnSettings implements Component {
 
 	private static Optional<Finding> riskedCommits(ClusterPlan plan) {
 		List<String> risky = plan.unsafeSettings();
-		return risky.isEmpty() ? Optional.empty() : Optional.of(new Finding("own-settings-risk-commits",
-				new Effect.Warn("With your value for %s, a failure can lose more than this report says."
-					.formatted(String.join(", ", risky)), "Remove that setting, unless you can recreate the data."),
-				Map.of(), "The forecasts assume that a commit is stored safely before PostgreSQL confirms it.",
-				SOURCES));
+		return risky.isEmpty() ? Optional.empty()
+				: Optional.of(new Finding("own-settings-risk-commits",
+						new Effect.Warn(Message.of("own-settings", String.join(", ", risky)),
+								Message.of("own-settings.change")),
+						Map.of(), Message.of("own-settings.because"), SOURCES));
 	}
 
 	/** Only the tuning's own value doubles with PostgreSQL 19. */
@@ -75,8 +75,8 @@ public final class OwnSettings implements Component {
 		return plan.postgres()
 			.from(PostgresSettings.Layer.USER, "max_locks_per_transaction")
 			.map((own) -> new Finding("own-lock-limit-shrinks",
-					new Effect.Warn(Messages.text("locks.fewer", own.value()), Messages.text("locks.double")), Map.of(),
-					Messages.text("locks.because"), List.of(RELEASE_NOTES)));
+					new Effect.Warn(Message.of("locks.fewer", own.value()), Message.of("locks.double")), Map.of(),
+					Message.of("locks.because"), List.of(RELEASE_NOTES)));
 	}
 
 }

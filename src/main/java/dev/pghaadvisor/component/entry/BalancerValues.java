@@ -81,7 +81,7 @@ public record BalancerValues(ClusterPlan plan) {
 	}
 
 	private String purpose(Flow flow) {
-		return (flow.port() != this.plan.unpooled().port()) ? flow.purpose()
+		return (flow.port() != this.plan.unpooled().port()) ? flow.purpose().english()
 				: this.plan.shape().addOns().pooled() ? "writes without the pooler" : "writes";
 	}
 

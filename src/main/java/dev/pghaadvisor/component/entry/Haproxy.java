@@ -26,6 +26,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Message;
 
 /** HAProxy, which routes applications to the leader and to replicas. */
 public final class Haproxy implements Component {
@@ -87,16 +88,16 @@ public final class Haproxy implements Component {
 	@Override
 	public List<Flow> flows(Shape shape) {
 		List<Flow> flows = new ArrayList<>(List.of(
-				Flow.tcp(Party.APPLICATIONS, Party.HAPROXY, Ports.HAPROXY_WRITE, "writes"),
-				Flow.tcp(Party.APPLICATIONS, Party.HAPROXY, Ports.HAPROXY_READ, "reads"),
-				Flow.ofPlaybooks(Ports.HAPROXY_WRITE, "verify.yml and drill.yml on the database hosts"),
-				Flow.ofPlaybooks(Ports.HAPROXY_READ, "verify.yml on the database hosts"),
-				Flow.tcp(Party.HAPROXY, Party.POSTGRESQL, Ports.POSTGRESQL, "applications"),
-				Flow.tcp(Party.HAPROXY, Party.POSTGRESQL, Ports.PATRONI, "health checks by HAProxy"),
-				Flow.tcp(Party.HAPROXY, Party.HAPROXY, Ports.HAPROXY_HEALTH, "health checks from the other HAProxy")));
+				Flow.tcp(Party.APPLICATIONS, Party.HAPROXY, Ports.HAPROXY_WRITE, Message.of("port.writes")),
+				Flow.tcp(Party.APPLICATIONS, Party.HAPROXY, Ports.HAPROXY_READ, Message.of("port.reads")),
+				Flow.ofPlaybooks(Ports.HAPROXY_WRITE, Message.of("port.verify-and-drill")),
+				Flow.ofPlaybooks(Ports.HAPROXY_READ, Message.of("port.verify")),
+				Flow.tcp(Party.HAPROXY, Party.POSTGRESQL, Ports.POSTGRESQL, Message.of("port.applications")),
+				Flow.tcp(Party.HAPROXY, Party.POSTGRESQL, Ports.PATRONI, Message.of("port.haproxy-checks")),
+				Flow.tcp(Party.HAPROXY, Party.HAPROXY, Ports.HAPROXY_HEALTH, Message.of("port.other-haproxy"))));
 		if (shape.entry().balanced()) {
-			flows.add(Flow.tcp(Party.BALANCER, Party.HAPROXY, Ports.HAPROXY_HEALTH,
-					"health checks from the load balancer"));
+			flows
+				.add(Flow.tcp(Party.BALANCER, Party.HAPROXY, Ports.HAPROXY_HEALTH, Message.of("port.balancer-checks")));
 		}
 		return flows;
 	}

@@ -18,6 +18,7 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Keepalived, which moves the virtual IP between hosts.
@@ -90,8 +91,7 @@ public final class Keepalived implements Component {
 
 	@Override
 	public List<Flow> flows(Shape shape) {
-		return List
-			.of(Flow.vrrp(Party.KEEPALIVED, Party.KEEPALIVED, "VRRP (IP protocol 112) between the Keepalived hosts"));
+		return List.of(Flow.vrrp(Party.KEEPALIVED, Party.KEEPALIVED, Message.of("port.keepalived")));
 	}
 
 	@Override

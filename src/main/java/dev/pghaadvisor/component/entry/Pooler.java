@@ -20,6 +20,7 @@ import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Runs PgBouncer on every database host, behind the same entry point as PostgreSQL.
@@ -100,14 +101,14 @@ public final class Pooler implements Component {
 	public List<Flow> flows(Shape shape) {
 		List<Flow> flows = new ArrayList<>();
 		if (shape.design() == Design.SIMPLE) {
-			flows.add(Flow.tcp(Party.APPLICATIONS, Party.POSTGRESQL, Ports.PGBOUNCER, "pooled writes"));
+			flows.add(Flow.tcp(Party.APPLICATIONS, Party.POSTGRESQL, Ports.PGBOUNCER, Message.of("port.pooled")));
 		}
 		else {
-			flows.add(Flow.tcp(Party.APPLICATIONS, Party.HAPROXY, Ports.HAPROXY_POOLED, "pooled writes"));
-			flows.add(Flow.ofPlaybooks(Ports.HAPROXY_POOLED, "verify.yml and drill.yml on the database hosts"));
-			flows.add(Flow.tcp(Party.HAPROXY, Party.POSTGRESQL, Ports.PGBOUNCER, "pooled writes"));
+			flows.add(Flow.tcp(Party.APPLICATIONS, Party.HAPROXY, Ports.HAPROXY_POOLED, Message.of("port.pooled")));
+			flows.add(Flow.ofPlaybooks(Ports.HAPROXY_POOLED, Message.of("port.verify-and-drill")));
+			flows.add(Flow.tcp(Party.HAPROXY, Party.POSTGRESQL, Ports.PGBOUNCER, Message.of("port.pooled")));
 		}
-		flows.add(Flow.tcp(Party.POSTGRESQL, Party.POSTGRESQL, Ports.PGBOUNCER, "checks of the other poolers"));
+		flows.add(Flow.tcp(Party.POSTGRESQL, Party.POSTGRESQL, Ports.PGBOUNCER, Message.of("port.other-poolers")));
 		return flows;
 	}
 
@@ -140,10 +141,11 @@ public final class Pooler implements Component {
 		if (!plan.shape().addOns().pooled() || pools.size() >= Pools.SMALL) {
 			return List.of();
 		}
-		return List.of(new Finding("pools-are-small",
-				new Effect.Warn("%d pools share %d connections, so clients will often wait.".formatted(pools.count(),
-						pools.budget()), "Use fewer roles and databases, or allow more connections."),
-				Map.of(), "PgBouncer keeps one pool for each combination of role and database.", List.of()));
+		return List.of(
+				new Finding("pools-are-small",
+						new Effect.Warn(Message.of("small-pools", pools.count(), pools.budget()),
+								Message.of("small-pools.change")),
+						Map.of(), Message.of("small-pools.because"), List.of()));
 	}
 
 }

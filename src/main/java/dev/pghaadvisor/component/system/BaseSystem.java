@@ -11,6 +11,7 @@ import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Message;
 
 /**
  * The base system on every host: kernel settings, firewall, upgrades and service startup.
@@ -71,8 +72,7 @@ public final class BaseSystem implements Component {
 
 	@Override
 	public List<Flow> flows(Shape shape) {
-		return List.of(Flow.tcp(Party.ANYWHERE, Party.EVERY_HOST, Ports.SSH,
-				"SSH (limit it to your admin network if you have one)"));
+		return List.of(Flow.tcp(Party.ANYWHERE, Party.EVERY_HOST, Ports.SSH, Message.of("port.ssh")));
 	}
 
 	@Override

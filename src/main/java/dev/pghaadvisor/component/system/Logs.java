@@ -17,6 +17,7 @@ import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Chosen;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Configures each host's journal, which all programs write to. Also sets how PostgreSQL
@@ -66,28 +67,22 @@ public final class Logs implements Component {
 		Chosen<Integer> slow = advice.settings().get(SLOW_STATEMENT);
 		Chosen<Boolean> sessions = advice.settings().get(SESSIONS);
 		List<Setting> settings = new ArrayList<>();
-		settings.add(setting("log_line_prefix", "%m [%p] %q%u@%d from %h (%a) ",
-				"Start each line with the time and process ID. For sessions, add the user, database, client "
-						+ "address and application name."));
+		settings
+			.add(setting("log_line_prefix", "%m [%p] %q%u@%d from %h (%a) ", Message.of("setting.log-line-prefix")));
 		settings.add(setting("log_min_duration_statement", slow.value() + "s", slow.reason().explained()));
-		settings.add(setting("log_parameter_max_length", "0",
-				"Don't log parameter values. The values can contain passwords."));
-		settings.add(setting("log_lock_waits", "on",
-				"Log lock waits that last more than a second, along with the process that holds the lock."));
-		settings.add(setting("log_temp_files", "100MB",
-				"A query that writes more temporary data than this needs more work_mem or a better plan."));
-		settings.add(setting("log_autovacuum_min_duration", "10s",
-				"PostgreSQL's default of 10 minutes would hide most autovacuum runs, along with their reports"
-						+ " of dead rows that can't be removed yet."));
+		settings.add(setting("log_parameter_max_length", "0", Message.of("setting.log-parameters")));
+		settings.add(setting("log_lock_waits", "on", Message.of("setting.log-lock-waits")));
+		settings.add(setting("log_temp_files", "100MB", Message.of("setting.log-temp-files")));
+		settings.add(setting("log_autovacuum_min_duration", "10s", Message.of("setting.log-autovacuum")));
 		// Always set this value explicitly, because etcd retains values from earlier
 		// bundles.
 		String session = sessions.value() ? "on" : "off";
 		settings.add(setting("log_connections", session, sessions.reason().explained()));
-		settings.add(setting("log_disconnections", session, "Same as log_connections."));
+		settings.add(setting("log_disconnections", session, Message.of("setting.log-disconnections")));
 		return List.copyOf(settings);
 	}
 
-	private static Setting setting(String name, String value, String because) {
+	private static Setting setting(String name, String value, Message because) {
 		return new Setting(name, value, because, Scope.DCS);
 	}
 

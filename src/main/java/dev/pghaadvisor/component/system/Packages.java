@@ -19,7 +19,7 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Settings;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Sets up the PGDG repository, and warns about platforms that haven't been tested in the
@@ -71,43 +71,39 @@ public final class Packages implements Component {
 	public static List<Finding> warnings(Platform platform) {
 		if (platform.enterpriseLinux()) {
 			return List.of(new Finding(
-					"config-files-only", new Effect.Warn(Messages.text("platform.config-only"),
-							Messages.text("platform.config-only.change"), Harm.GRAVE, Map.of()),
-					Map.of(), Messages.text("platform.config-only.because"), List.of()));
+					"config-files-only", new Effect.Warn(Message.of("platform.config-only"),
+							Message.of("platform.config-only.change"), Harm.GRAVE, Map.of()),
+					Map.of(), Message.of("platform.config-only.because"), List.of()));
 		}
 		List<Finding> warnings = new ArrayList<>();
 		if (platform.smallZip()) {
 			warnings.add(new Finding("small-zip",
-					new Effect.Warn(Messages.text("small-zip.warning"), Messages.text("small-zip.warning.change")),
-					Map.of(), Messages.text("small-zip.warning.because"), List.of()));
+					new Effect.Warn(Message.of("small-zip.warning"), Message.of("small-zip.warning.change")), Map.of(),
+					Message.of("small-zip.warning.because"), List.of()));
 		}
 		if (!PlatformProof.isProven(platform, RECORDED)) {
 			PlatformProof proof = PlatformProof.of(platform, RECORDED);
 			Effect warn = new Effect.Suggest(
-					Messages.text(platform.pgdg() ? "platform.not-tried.project" : "platform.not-tried",
-							platform.title()),
-					platform.installed() ? Messages.text("platform.not-tried.change")
-							: Messages.text("small-zip.not-tried.change"));
-			String because = listed("The same versions were tested with Debian's packages", proof.tested())
-					+ listed("These versions weren't tested", proof.untested())
-					+ (platform.installed()
-							? "The preflight check verifies the packages on each host before anything is installed."
-							: Messages.text("small-zip.not-tried.because"));
+					Message.of(platform.pgdg() ? "platform.not-tried.project" : "platform.not-tried", platform.title()),
+					platform.installed() ? Message.of("platform.not-tried.change")
+							: Message.of("small-zip.not-tried.change"));
+			Message because = Message.sentences(listed("platform.tested", proof.tested()),
+					listed("platform.untested", proof.untested()),
+					Message.of(platform.installed() ? "platform.preflight" : "small-zip.not-tried.because"));
 			warnings.add(new Finding("platform-not-tried", warn, Map.of(), because, SOURCES));
 		}
 		if (platform.distribution().testing()) {
-			Effect warn = new Effect.Suggest("%s hasn't been released yet.".formatted(platform.title()),
-					"Use a stable release in production.");
-			warnings.add(new Finding("platform-not-released", warn, Map.of(),
-					"Package versions can still change before the release, and security updates can be delayed.",
+			Effect warn = new Effect.Suggest(Message.of("platform.unreleased", platform.title()),
+					Message.of("platform.unreleased.change"));
+			warnings.add(new Finding("platform-not-released", warn, Map.of(), Message.of("platform.unreleased.because"),
 					List.of(new RuleSource("debian-security", "Debian: security FAQ",
 							"https://www.debian.org/security/faq#testing"))));
 		}
 		return warnings;
 	}
 
-	private static String listed(String text, List<String> programs) {
-		return programs.isEmpty() ? "" : text + " (" + String.join(", ", programs) + "). ";
+	private static Message listed(String key, List<String> programs) {
+		return Message.of(key, String.join(", ", programs)).when(!programs.isEmpty());
 	}
 
 }

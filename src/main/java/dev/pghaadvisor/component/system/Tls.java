@@ -16,6 +16,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Message;
 
 /**
  * TLS for all cluster and application traffic, using the cluster's own certificate
@@ -92,12 +93,9 @@ public final class Tls implements Component {
 
 	@Override
 	public List<Setting> settings(Advice advice, Shape shape, Inventory inventory) {
-		return List.of(new Setting("ssl", "on", "Connections over the network must use TLS (see pg_hba).", Scope.LOCAL),
-				new Setting("ssl_cert_file", TlsFiles.HOST,
-						"The certificate is valid for this host and for the names and addresses that applications use.",
-						Scope.LOCAL),
-				new Setting("ssl_key_file", TlsFiles.HOST,
-						"The key is in the same file as the certificate, so the two always match.", Scope.LOCAL));
+		return List.of(new Setting("ssl", "on", Message.of("setting.ssl"), Scope.LOCAL),
+				new Setting("ssl_cert_file", TlsFiles.HOST, Message.of("setting.ssl-cert-file"), Scope.LOCAL),
+				new Setting("ssl_key_file", TlsFiles.HOST, Message.of("setting.ssl-key-file"), Scope.LOCAL));
 	}
 
 }

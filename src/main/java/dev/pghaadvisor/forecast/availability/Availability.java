@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.forecast.outage.SingleServer;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.text.Decimal;
+import dev.pghaadvisor.text.Message;
 
 /**
  * The yearly downtime budget and the expected downtime. All frequencies and repair times
@@ -34,7 +36,7 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	 * @param seconds forecast or assumed duration of each occurrence
 	 * @param people whether the event needs a manual repair
 	 */
-	public record Term(Event cause, String event, double perYear, double seconds, boolean people) {
+	public record Term(Event cause, Message event, double perYear, double seconds, boolean people) {
 
 		/** Yearly downtime in seconds. */
 		public double total() {
@@ -86,6 +88,11 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	 */
 	public boolean fits() {
 		return this.budgetSeconds == 0 || machineSeconds() + peopleSeconds() <= this.budgetSeconds;
+	}
+
+	/** The target in percent, or 0 if the user has none. */
+	public Decimal promised() {
+		return Decimal.of((this.budgetSeconds > 0) ? this.target : "0");
 	}
 
 	/**

@@ -5,7 +5,6 @@ import dev.pghaadvisor.forecast.outage.SingleServer;
 import dev.pghaadvisor.forecast.survival.ServerLoss;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /** A cause of downtime, with its default assumptions. */
@@ -45,9 +44,9 @@ public enum Event {
 		return this.id;
 	}
 
-	public String title(Shape shape) {
+	public Message title(Shape shape) {
 		boolean single = shape.single();
-		return Messages.text(switch (this) {
+		return Message.of(switch (this) {
 			case LEADER_LOST -> single ? "event.title.reboot" : "scenario.leader_poweroff";
 			case CRASH -> single ? "event.title.crash" : "scenario.postgres_crash";
 			case SWITCHOVER -> single ? "event.title.restart" : "scenario.switchover";

@@ -67,7 +67,7 @@ public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<
 		List<Shape> shapes = all.stream().filter((shape) -> isRecorded(measurements, shape)).toList();
 		List<Row> rows = new ArrayList<>();
 		for (Scenario scenario : Scenario.values()) {
-			rows.add(new Row(scenario.title(),
+			rows.add(new Row(scenario.title().english(),
 					shapes.stream().map((shape) -> cell(measurements, shape, scenario)).toList()));
 		}
 		return new EvidenceMatrix(titles(shapes),

@@ -150,7 +150,7 @@ public record EvidenceTable(String name, String title, List<Fact> facts, List<Ro
 		String runs = String.valueOf(drill.runs());
 		int repeated = drill.drill().repeatedForStalls();
 		return new Row(
-				drill.scenario().title(), List.of(
+				drill.scenario().title().english(), List.of(
 						List.of(!asShipped ? "–"
 								: drill
 									.sinceRepair(String.format(Locale.ROOT, "%.1f / %.1f / %.1f s", forecast.best(),

@@ -1,8 +1,6 @@
 package dev.pghaadvisor.forecast.outage;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
-
+import dev.pghaadvisor.text.Decimal;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -24,9 +22,8 @@ record Outage(Span span, boolean unbounded, Message how) {
 	}
 
 	/** Formats seconds for {@link #how}. */
-	static String seconds(double value) {
-		return (value == Math.rint(value)) ? String.valueOf((long) value)
-				: BigDecimal.valueOf(value).setScale(1, RoundingMode.HALF_UP).toPlainString();
+	static Decimal seconds(double value) {
+		return Decimal.of(value, (value == Math.rint(value)) ? 0 : 1);
 	}
 
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.settings.ReadScaling;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 /**
  * The longest write outage that any client sees after the leader's host fails. Pages and
@@ -59,12 +59,12 @@ public record OutageBound(Forecast lost, int querySeconds, int commitSeconds) {
 	}
 
 	/** The typical outage and the bound, for tables. */
-	public String words() {
+	public Message words() {
 		if (this.lost.unbounded()) {
-			return Messages.text("outage.until-host-is-back");
+			return Message.of("outage.until-host-is-back");
 		}
-		return unbounded() ? Messages.text("outage.until-queries-end")
-				: Messages.text("outage.usual-and-bound", typical(), seconds());
+		return unbounded() ? Message.of("outage.until-queries-end")
+				: Message.of("outage.usual-and-bound", typical(), seconds());
 	}
 
 }

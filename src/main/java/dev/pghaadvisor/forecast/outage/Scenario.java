@@ -7,7 +7,7 @@ import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 /** A failure or a planned operation. The lab tests the same scenarios. */
 public enum Scenario implements Named {
@@ -41,8 +41,8 @@ public enum Scenario implements Named {
 		};
 	}
 
-	public String title() {
-		return Messages.text("scenario." + id());
+	public Message title() {
+		return Message.of("scenario." + id());
 	}
 
 }

@@ -25,7 +25,7 @@ public record Requirement(String question, Status status, Message reason) {
 	}
 
 	public Requirement {
-		if (question.isBlank() || reason.english().isBlank()) {
+		if (question.isBlank() || reason.isEmpty()) {
 			throw new IllegalArgumentException("A verdict needs a question and a reason");
 		}
 	}

@@ -138,9 +138,8 @@ public final class Requirements {
 		if (Shortfalls.missesRpo(this.cluster)) {
 			boolean siteLoses = OtherSite.of(this.plan).isPresent() && this.plan.unsafeSettings().isEmpty()
 					&& !this.shape.single() && this.answers.get(Rpo.CHOICE) == Rpo.ZERO;
-			this.verdicts
-				.add(new Verdict("rpo", Status.MISSED, () -> siteLoses ? Message.of("verdict.rpo.site-and-hosts")
-						: Shortfalls.rpo(this.cluster).orElseThrow().headline()));
+			this.verdicts.add(new Verdict("rpo", Status.MISSED, () -> siteLoses
+					? Message.of("verdict.rpo.site-and-hosts") : Shortfalls.rpo(this.cluster).orElseThrow().message()));
 			return;
 		}
 		if (this.shape.single()) {
@@ -416,7 +415,7 @@ public final class Requirements {
 	}
 
 	private void missed(String question, Supplier<Optional<Finding>> shortfall) {
-		this.verdicts.add(new Verdict(question, Status.MISSED, () -> shortfall.get().orElseThrow().headline()));
+		this.verdicts.add(new Verdict(question, Status.MISSED, () -> shortfall.get().orElseThrow().message()));
 	}
 
 	private void add(String question, Status status, String reason, Object... arguments) {

@@ -24,7 +24,6 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Words;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 
 /**
  * Finds the requirements that a plan does not meet, and reports the target and the
@@ -32,11 +31,11 @@ import dev.pghaadvisor.text.Messages;
  */
 public final class Shortfalls {
 
-	private static final RuleSource SOURCE = new RuleSource("forecast", Messages.text("source-title.forecast"),
+	private static final RuleSource SOURCE = new RuleSource("forecast", Message.of("source.forecast.title").english(),
 			"docs/forecast.md#how-long-writes-pause");
 
-	private static final RuleSource YEAR = new RuleSource("availability", Messages.text("source-title.availability"),
-			"docs/forecast.md#availability-in-a-year");
+	private static final RuleSource YEAR = new RuleSource("availability",
+			Message.of("source.availability.title").english(), "docs/forecast.md#availability-in-a-year");
 
 	/** The shortest max_standby_streaming_delay that an answer selects, in seconds. */
 	private static final int SHORTEST_DELAY = 5;
@@ -124,9 +123,8 @@ public final class Shortfalls {
 
 	private static Optional<Finding> miss(String id, Words words, Map<String, String> fix, Map<String, String> answers,
 			RuleSource source) {
-		return Optional.of(new Finding(id, Finding.Kind.RISK,
-				new Effect.Miss(words.message().english(), words.change().english(), fix), answers,
-				words.because().english(), List.of(source), words));
+		return Optional.of(new Finding(id, Finding.Kind.RISK, new Effect.Miss(words.message(), words.change(), fix),
+				answers, words.because(), List.of(source)));
 	}
 
 	private static boolean isDueToQueries(OutageBound bound, Rto rto) {
@@ -143,8 +141,7 @@ public final class Shortfalls {
 		}
 		Words words = Words.of("late-demotion");
 		return Optional.of(new Finding("demotion-outlasts-the-lease", Finding.Kind.RISK,
-				new Effect.Warn(words.message().english(), words.change().english()), Map.of(),
-				words.because().english(), List.of(SOURCE), words));
+				new Effect.Warn(words.message(), words.change()), Map.of(), words.because(), List.of(SOURCE)));
 	}
 
 	/** Names the cheapest way to meet the outage limit. */

@@ -4,7 +4,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.settings.WriteLoad;
 import dev.pghaadvisor.questionnaire.Answers;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Maximum loss of committed transactions in a failover.
@@ -51,11 +51,12 @@ public record DataLoss(long bytes, double seconds, boolean rare) {
 	}
 
 	/** The loss as every page states it. */
-	public String words() {
+	public Message words() {
 		if (!possible()) {
-			return Messages.text("loss.none");
+			return Message.of("loss.none");
 		}
-		return this.rare ? Messages.text("loss.usually-none") : "≤ " + wholeSeconds() + " s";
+		return this.rare ? Message.of("loss.usually-none")
+				: Message.of("unit.at-most", Message.of("designs.seconds", wholeSeconds()));
 	}
 
 }

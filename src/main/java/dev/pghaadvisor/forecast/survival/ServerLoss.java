@@ -2,7 +2,7 @@ package dev.pghaadvisor.forecast.survival;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Restore;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 /** The data that is lost with the disk of a server that has no replicas. */
 public enum ServerLoss {
@@ -35,12 +35,12 @@ public enum ServerLoss {
 	}
 
 	/** The loss as every page states it. */
-	public String words() {
+	public Message words() {
 		return switch (this) {
-			case LATEST_COMMITS -> Messages.text("loss.latest-commits");
-			case UNARCHIVED_WAL -> "≈ " + Restore.ARCHIVE_TIMEOUT + " s";
-			case SINCE_OWN_BACKUP -> Messages.text("loss.since-backup");
-			case EVERYTHING -> Messages.text("loss.everything");
+			case LATEST_COMMITS -> Message.of("loss.latest-commits");
+			case UNARCHIVED_WAL -> Message.of("unit.about", Message.of("designs.seconds", Restore.ARCHIVE_TIMEOUT));
+			case SINCE_OWN_BACKUP -> Message.of("loss.since-backup");
+			case EVERYTHING -> Message.of("loss.everything");
 		};
 	}
 

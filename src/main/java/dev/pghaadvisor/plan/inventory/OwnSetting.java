@@ -6,6 +6,7 @@ import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Layer;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
+import dev.pghaadvisor.text.Message;
 
 /**
  * A PostgreSQL setting that the user chose.
@@ -43,7 +44,7 @@ public record OwnSetting(String name, String value) {
 	 * in etcd, and is gone as soon as its line is.
 	 */
 	public Setting setting() {
-		return new Setting(this.name, this.value, "You chose this value.",
+		return new Setting(this.name, this.value, Message.of("setting.chosen"),
 				PostgresSettings.ONLY_IN_DCS.contains(this.name) ? Scope.DCS : Scope.LOCAL, Layer.USER);
 	}
 

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
+import dev.pghaadvisor.text.Message;
 
 /**
  * The PostgreSQL settings in a plan.
@@ -81,9 +82,9 @@ public record PostgresSettings(List<Setting> settings) {
 	 * @param scope where the setting is stored
 	 * @param layer the value's origin
 	 */
-	public record Setting(String name, String value, String because, Scope scope, Layer layer) {
+	public record Setting(String name, String value, Message because, Scope scope, Layer layer) {
 
-		public Setting(String name, String value, String because, Scope scope) {
+		public Setting(String name, String value, Message because, Scope scope) {
 			this(name, value, because, scope, Layer.COMPONENT);
 		}
 

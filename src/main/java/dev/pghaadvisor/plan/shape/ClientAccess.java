@@ -3,26 +3,20 @@ package dev.pghaadvisor.plan.shape;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
+import dev.pghaadvisor.text.Message;
 
 /** The entry point for clients. */
 public enum ClientAccess implements Named {
 
-	KEEPALIVED("a virtual IP"), CLOUD_LB("the cloud's load balancer"), EXTERNAL_LB("a load balancer that you provide"),
-	MULTI_HOST("multi-host drivers"),
+	KEEPALIVED, CLOUD_LB, EXTERNAL_LB, MULTI_HOST,
 
 	/** Only for one server. */
-	DIRECT("the server's address");
+	DIRECT;
 
 	public static final Choice.Ruled<ClientAccess> CHOICE = new Choice.Ruled<>("entry", Values.of(ClientAccess.class));
 
-	private final String title;
-
-	ClientAccess(String title) {
-		this.title = title;
-	}
-
-	public String title() {
-		return this.title;
+	public Message title() {
+		return Message.of("entry-point." + id());
 	}
 
 	/**

@@ -218,13 +218,16 @@ public final class Changes {
 	}
 
 	private static List<Message> warnings(Advisor advisor, SiteChange change) {
-		List<String> known = advisor.evaluate(change.then()).risks().stream().map(Finding::message).toList();
+		List<String> known = advisor.evaluate(change.then())
+			.risks()
+			.stream()
+			.map((risk) -> risk.message().english())
+			.toList();
 		return advisor.evaluate(change.now())
 			.risks()
 			.stream()
 			.map(Finding::message)
-			.filter((text) -> !known.contains(text))
-			.map(Message::plain)
+			.filter((text) -> !known.contains(text.english()))
 			.toList();
 	}
 

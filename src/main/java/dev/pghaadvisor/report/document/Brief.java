@@ -58,7 +58,7 @@ public record Brief(ReportView view) {
 	}
 
 	/** Why no design fits. */
-	public String reason() {
+	public Message reason() {
 		return this.view.why().isEmpty() ? this.view.summary() : this.view.why();
 	}
 
@@ -67,13 +67,14 @@ public record Brief(ReportView view) {
 		return Message.of(this.view.advised().isEmpty() ? "chosen.recommended" : "chosen.yours");
 	}
 
-	/** What a link preview says after the verdict. It has no names or addresses. */
-	public String preview() {
-		String score = this.view.decision().requirements().isEmpty() ? "" : this.view.decision().score() + ".";
-		return (score + this.view.tiles()
+	/** The score and the key figures, for a link's preview in a chat. */
+	public Message preview() {
+		Decision decision = this.view.decision();
+		return this.view.tiles()
 			.stream()
-			.map((tile) -> " " + tile.about() + ": " + tile.value() + ".")
-			.collect(Collectors.joining())).strip();
+			.map((tile) -> Message.of("tile.preview", tile.about(), tile.value()))
+			.reduce(Message.of("decision.preview", decision.score()).when(!decision.requirements().isEmpty()),
+					Message::then);
 	}
 
 	public FailureChart failures() {
@@ -245,17 +246,16 @@ public record Brief(ReportView view) {
 	 * Describes what clients see when the leader's host fails. Returns an empty string if
 	 * the advice is blocked.
 	 */
-	public String whenTheLeaderDies() {
+	public Message whenTheLeaderDies() {
 		return this.view.ownSide()
 			.stream()
 			.flatMap((side) -> side.forecasts().stream())
 			.filter((outage) -> outage.scenario().equals(Scenario.LEADER_POWEROFF.id()))
 			.map((outage) -> (this.view.single() ? Message.of("tile.no-failover")
 					: Message.of("outage.writes-wait", Math.round(outage.expected())))
-				.then(Message.plain(outage.clientSees()))
-				.english())
+				.then(outage.clientSees()))
 			.findFirst()
-			.orElse("");
+			.orElse(Message.NONE);
 	}
 
 }

@@ -1,12 +1,11 @@
 package dev.pghaadvisor.report.document;
 
 import java.math.BigDecimal;
-import java.util.Locale;
 
 import dev.pghaadvisor.advice.OutageFigures;
 import dev.pghaadvisor.report.view.Budget;
+import dev.pghaadvisor.text.Decimal;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 
 /**
  * Formats the yearly downtime.
@@ -15,35 +14,33 @@ import dev.pghaadvisor.text.Messages;
  */
 public record BudgetTable(Budget budget, boolean single) {
 
-	public String allowed() {
+	public Message allowed() {
 		return (this.budget.allowedSeconds() > 0) ? minutes(this.budget.allowedSeconds())
-				: Messages.text("budget.no-limit");
+				: Message.of("budget.no-limit");
 	}
 
 	/** The downtime from automatic failovers. */
-	public String machines() {
+	public Message machines() {
 		return minutes(this.budget.machineSeconds());
 	}
 
 	/** The downtime from manual repairs. */
-	public String people() {
+	public Message people() {
 		return minutes(this.budget.peopleSeconds());
 	}
 
 	/**
 	 * Says whether the estimate is within the budget, and what causes the most downtime.
 	 */
-	public String verdict() {
+	public Message verdict() {
 		double left = this.budget.allowedSeconds() - this.budget.machineSeconds() - this.budget.peopleSeconds();
 		if (this.budget.allowedSeconds() == 0) {
-			return Messages.text("budget.about", this.budget.percent());
+			return Message.of("budget.about", this.budget.percent());
 		}
 		if (this.budget.fits()) {
-			return Message.of("budget.meets", this.budget.percent(), minutes(left)).english();
+			return Message.of("budget.meets", this.budget.percent(), minutes(left));
 		}
-		return Message.of("budget.misses", this.budget.percent(), minutes(-left))
-			.then(Message.of(mainCause()))
-			.english();
+		return Message.of("budget.misses", this.budget.percent(), minutes(-left)).then(Message.of(mainCause()));
 	}
 
 	private String mainCause() {
@@ -53,28 +50,28 @@ public record BudgetTable(Budget budget, boolean single) {
 		return (this.budget.peopleSeconds() > this.budget.machineSeconds()) ? "budget.repairs" : "budget.failovers";
 	}
 
-	public String times(Budget.Assumed term) {
+	public Decimal times(Budget.Assumed term) {
 		return plain(term.perYear());
 	}
 
 	/** One event's duration, in minutes for manual repairs. */
-	public String each(Budget.Assumed term, boolean tenths) {
+	public Message each(Budget.Assumed term) {
 		if (term.people()) {
-			return plain(term.seconds() / 60) + " min";
+			return Message.of("unit.minutes", plain(term.seconds() / 60));
 		}
-		return tenths ? String.format(Locale.ROOT, "%.1f s", term.seconds()) : OutageFigures.seconds(term.seconds());
+		return OutageFigures.seconds(term.seconds());
 	}
 
-	public String inYear(Budget.Assumed term) {
+	public Message inYear(Budget.Assumed term) {
 		return minutes(term.perYear() * term.seconds());
 	}
 
-	private static String minutes(double seconds) {
-		return String.format(Locale.ROOT, "%.1f min", seconds / 60);
+	private static Message minutes(double seconds) {
+		return Message.of("unit.minutes", Decimal.of(seconds / 60, 1));
 	}
 
-	private static String plain(double number) {
-		return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
+	private static Decimal plain(double number) {
+		return new Decimal(BigDecimal.valueOf(number)).trimmed();
 	}
 
 }

@@ -1,11 +1,11 @@
 package dev.pghaadvisor.report.document;
 
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.report.offers.Offers;
 import dev.pghaadvisor.report.view.ReportView;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,21 +23,21 @@ public record DecisionRecord(ReportView view) {
 	}
 
 	/** The verdict from the page, followed by the other reasons. */
-	public List<String> decision() {
-		String why = this.view.why();
+	public List<Message> decision() {
+		Message why = this.view.why();
 		return Stream
 			.concat(Stream.of(why, this.view.advised()),
-					reasons(this.view.design()).filter((because) -> !why.contains(because)))
+					reasons(this.view.design()).filter((because) -> !why.includes(because)))
 			.filter((sentence) -> !sentence.isEmpty())
 			.toList();
 	}
 
 	/** Joins the reasons for a design into one string. */
-	public String arguments(String design) {
-		return reasons(design).collect(Collectors.joining(" "));
+	public Message arguments(String design) {
+		return reasons(design).reduce(Message.NONE, Message::then);
 	}
 
-	private Stream<String> reasons(@Nullable String design) {
+	private Stream<Message> reasons(@Nullable String design) {
 		return this.view.reasons()
 			.stream()
 			.filter((reason) -> reason.design().equals(design))

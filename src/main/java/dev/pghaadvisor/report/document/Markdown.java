@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.rules.RuleSource;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.text.Prose;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
@@ -43,7 +43,16 @@ public final class Markdown {
 			.replaceAll("(?<!\\n)\\n(?=#)|\\n{3,}", "\n\n");
 	}
 
+	/** The words that the pages have for this key. */
+	public static String say(String key, Object... arguments) {
+		return Message.of(key, arguments).english();
+	}
+
 	/** Escapes text for one line of Markdown. */
+	public static String text(Message words) {
+		return text(words.english());
+	}
+
 	public static String text(String words) {
 		return SPECIAL.matcher(words.replaceAll("\\s+", " ")).replaceAll("\\\\$0");
 	}
@@ -57,12 +66,9 @@ public final class Markdown {
 	}
 
 	/** Joins phrases with semicolons and escapes them. */
-	public static String text(List<String> phrases) {
-		return text(String.join("; ", phrases));
-	}
 
 	/** Escapes phrases and nests them under the current list item. */
-	public static String sublist(List<String> phrases) {
+	public static String sublist(List<Message> phrases) {
 		return String.join("", phrases.stream().map((phrase) -> "\n  - " + text(phrase)).toList());
 	}
 
@@ -71,12 +77,13 @@ public final class Markdown {
 	 * sources.
 	 */
 	public static String sources(List<RuleSource> sources) {
-		return sources.isEmpty() ? "" : " — " + text(sources.stream().map(RuleSource::title).toList());
+		return sources.isEmpty() ? ""
+				: " — " + text(sources.stream().map(RuleSource::title).collect(Collectors.joining("; ")));
 	}
 
 	/** Label for the report's design or size. */
 	public static String chosen(ReportView view) {
-		return " " + Messages.text(view.advised().isEmpty() ? "chosen.recommended-aside" : "chosen.yours-aside");
+		return " " + Message.of(view.advised().isEmpty() ? "chosen.recommended-aside" : "chosen.yours-aside");
 	}
 
 }

@@ -15,7 +15,6 @@ import dev.pghaadvisor.report.machines.Machines;
 import dev.pghaadvisor.report.view.Drawing;
 import dev.pghaadvisor.report.view.ReportView.Machine;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 
 /** Lays out a cluster's layers, for a page or as plain text. */
 public record Diagram(Drawing drawing) {
@@ -167,7 +166,7 @@ public record Diagram(Drawing drawing) {
 	/** Draws the cluster as plain text, one line per layer. */
 	public List<String> lines() {
 		List<String> lines = new ArrayList<>(
-				List.of(Messages.text("drawing.applications"), "  |", this.drawing.entry().english(), "  |"));
+				List.of(Message.of("drawing.applications").english(), "  |", this.drawing.entry().english(), "  |"));
 		if (proxied()) {
 			lines.addAll(List
 				.of(Message.of("drawn.haproxy", names(hosts((host) -> host.has(Role.HAPROXY))), writePort(), readPort())
@@ -181,7 +180,7 @@ public record Diagram(Drawing drawing) {
 			lines.addAll(List.of("", (boxes(others()) + " " + this.drawing.backups()).strip()));
 		}
 		if (!standby().isEmpty()) {
-			lines.addAll(List.of("", Messages.text("drawn.standby") + ":", boxes(standby())));
+			lines.addAll(List.of("", Message.of("drawn.standby") + ":", boxes(standby())));
 		}
 		return lines;
 	}

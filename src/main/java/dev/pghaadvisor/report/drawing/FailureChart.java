@@ -13,7 +13,7 @@ import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.report.view.ClientLane;
 import dev.pghaadvisor.report.view.Outage;
 import dev.pghaadvisor.report.view.ReportView;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param rows one row per failure, with common failures first, then the rest by
  * decreasing duration, and manual repairs last
  */
-public record FailureChart(int seconds, List<String> names, List<Row> rows) {
+public record FailureChart(int seconds, List<Message> names, List<Row> rows) {
 
 	private static final int STEP = 10;
 
@@ -49,12 +49,12 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 	/** Charts both designs for the same answers. */
 	public static FailureChart of(List<ReportView.Side> sides) {
 		return of(sides, sides.stream()
-			.map((side) -> Messages.text(side.design().equals("full") ? "title.full-design" : "title.simple-design"))
+			.map((side) -> Message.of(side.design().equals("full") ? "title.full-design" : "title.simple-design"))
 			.toList());
 	}
 
 	/** Charts the clusters with the given names. */
-	public static FailureChart of(List<ReportView.Side> sides, List<String> names) {
+	public static FailureChart of(List<ReportView.Side> sides, List<Message> names) {
 		double longest = sides.stream()
 			.flatMap((side) -> side.forecasts().stream())
 			.filter((outage) -> !outage.unbounded())
@@ -64,7 +64,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 			.max()
 			.orElse(0);
 		int seconds = axis(longest);
-		Map<String, String> titles = new LinkedHashMap<>();
+		Map<String, Message> titles = new LinkedHashMap<>();
 		sides.forEach((side) -> side.forecasts().forEach((one) -> titles.putIfAbsent(one.scenario(), one.title())));
 		List<Row> rows = titles.entrySet()
 			.stream()
@@ -77,7 +77,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 		return new FailureChart(seconds, names, rows);
 	}
 
-	private static Band band(String name, ReportView.Side side, String scenario, int seconds) {
+	private static Band band(Message name, ReportView.Side side, String scenario, int seconds) {
 		return new Band(name,
 				side.forecasts().stream().filter((one) -> one.scenario().equals(scenario)).findFirst().orElse(null),
 				seconds);
@@ -132,7 +132,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 	}
 
 	/** One failure, with a band for each cluster. */
-	public record Row(String scenario, String title, List<Band> bands) {
+	public record Row(String scenario, Message title, List<Band> bands) {
 
 		public Row {
 			bands = List.copyOf(bands);
@@ -172,38 +172,38 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 	 * One cluster's forecast for a failure. The outage is null if the failure doesn't
 	 * apply.
 	 */
-	public record Band(String name, @Nullable Outage outage, int seconds) {
+	public record Band(Message name, @Nullable Outage outage, int seconds) {
 
 		private boolean lost() {
 			return this.outage != null && this.outage.runs().stream().anyMatch((run) -> run.lostWrites() > 0);
 		}
 
 		/** Formats the longest outage. */
-		public String most() {
+		public Message most() {
 			if (this.outage == null) {
-				return "–";
+				return Message.plain("–");
 			}
 			if (this.outage.waitsForRewind()) {
-				return Messages.text("outage.until-rejoined");
+				return Message.of("outage.until-rejoined");
 			}
-			return this.outage.unbounded() ? Messages.text("outage.until-fixed") : this.outage.figures().atMost();
+			return this.outage.unbounded() ? Message.of("outage.until-fixed") : this.outage.figures().atMost();
 		}
 
 		/** Formats the range from the shortest outage to the longest. */
-		public String span() {
+		public Message span() {
 			if (this.outage == null || this.outage.figures().boundSeconds() == 0) {
-				return Messages.text("outage.none");
+				return Message.of("outage.none");
 			}
 			if (this.outage.waitsForRewind()) {
-				return Messages.text("outage.until-rejoined.lead");
+				return Message.of("outage.until-rejoined.lead");
 			}
-			return this.outage.unbounded() ? Messages.text("outage.after-fix", this.outage.figures().range())
+			return this.outage.unbounded() ? Message.of("outage.after-fix", this.outage.figures().range())
 					: this.outage.figures().range();
 		}
 
 		/** Formats the expected outage. */
-		public String likely() {
-			return (this.outage != null) ? this.outage.figures().usually() : "–";
+		public Message likely() {
+			return (this.outage != null) ? this.outage.figures().usually() : Message.plain("–");
 		}
 
 		/** Left end of the bar. */
@@ -234,7 +234,7 @@ public record FailureChart(int seconds, List<String> names, List<Row> rows) {
 						.toList();
 		}
 
-		public String describe(ClientLane lane) {
+		public Message describe(ClientLane lane) {
 			return LaneBars.describe(lane);
 		}
 

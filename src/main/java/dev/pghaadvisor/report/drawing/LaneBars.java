@@ -3,14 +3,14 @@ package dev.pghaadvisor.report.drawing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 
 import dev.pghaadvisor.forecast.client.ExpectedLane;
 import dev.pghaadvisor.forecast.client.Lane;
 import dev.pghaadvisor.forecast.client.Run;
 import dev.pghaadvisor.report.view.ClientLane;
 import dev.pghaadvisor.report.view.Outage;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Decimal;
+import dev.pghaadvisor.text.Message;
 
 /** Places what a client saw on a chart's axis. */
 public final class LaneBars {
@@ -52,8 +52,8 @@ public final class LaneBars {
 		return new ClientLane(title(client), stretches);
 	}
 
-	private static String title(String client) {
-		return Messages.text(switch (client) {
+	private static Message title(String client) {
+		return Message.of(switch (client) {
 			case Run.TRANSACTION -> "client.transaction";
 			case Run.POOL -> "client.pool";
 			case ExpectedLane.SESSION -> "client.session";
@@ -62,13 +62,14 @@ public final class LaneBars {
 	}
 
 	/** Alt text for the chart. */
-	static String describe(ClientLane lane) {
-		return lane.stretches().isEmpty() ? Messages.text("client-state.none")
-				: lane.stretches()
-					.stream()
-					.map((one) -> Messages.text("client-state." + one.state().id()) + " "
-							+ FailureChart.rounded(one.seconds(), 1) + " s")
-					.collect(Collectors.joining(", "));
+	static Message describe(ClientLane lane) {
+		return lane.stretches().isEmpty() ? Message.of("client-state.none")
+				: Message.joined(", ",
+						lane.stretches()
+							.stream()
+							.map((one) -> Message.of("client-state.lasting",
+									Message.of("client-state." + one.state().id()), Decimal.of(one.seconds(), 1)))
+							.toList());
 	}
 
 }

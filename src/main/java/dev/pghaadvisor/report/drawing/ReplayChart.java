@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import dev.pghaadvisor.forecast.evidence.RecordedFailure;
 import dev.pghaadvisor.report.view.ClientLane;
 import dev.pghaadvisor.report.view.Replay;
+import dev.pghaadvisor.text.Message;
 
 /** Lays out a recorded failure. */
 public record ReplayChart(Replay replay) {
@@ -42,7 +43,7 @@ public record ReplayChart(Replay replay) {
 		return IntStream.rangeClosed(0, this.replay.seconds() / 10).mapToObj((step) -> step * 10).toList();
 	}
 
-	public String describe(ClientLane lane) {
+	public Message describe(ClientLane lane) {
 		return LaneBars.describe(lane);
 	}
 

@@ -89,11 +89,11 @@ final class AutomaticRecoveries {
 
 	/** A row that names two failures has the longer one's bound. */
 	private Message atMost(Forecast forecast) {
-		return Message.plain(Stream.concat(Stream.of(forecast), ownProxy(forecast).stream())
+		return Stream.concat(Stream.of(forecast), ownProxy(forecast).stream())
 			.map((one) -> OutageFigures.of(one, this.cluster))
 			.max(Comparator.comparing(OutageFigures::boundSeconds))
 			.orElseThrow()
-			.atMost());
+			.atMost();
 	}
 
 	/** A replica that no commit waits for only matters to the clients of its HAProxy. */
@@ -113,9 +113,7 @@ final class AutomaticRecoveries {
 	}
 
 	private static Message calculated(Forecast forecast) {
-		double seconds = forecast.expected();
-		return (seconds > 0 && seconds < 1) ? Message.of("outage.under-a-second")
-				: Message.of("designs.seconds", Math.round(seconds));
+		return OutageFigures.seconds(forecast.expected());
 	}
 
 	Message basis() {

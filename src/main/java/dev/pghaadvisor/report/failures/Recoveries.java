@@ -15,6 +15,7 @@ import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.report.view.Budget;
 import dev.pghaadvisor.report.view.Recovery;
+import dev.pghaadvisor.text.Decimal;
 import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -105,8 +106,8 @@ public final class Recoveries {
 			return null;
 		}
 		Availability availability = cluster.availability();
-		return new Budget(availability.target(), availability.budgetSeconds(), availability.machineSeconds(),
-				availability.peopleSeconds(), availability.percent(), availability.fits(),
+		return new Budget(availability.promised(), availability.budgetSeconds(), availability.machineSeconds(),
+				availability.peopleSeconds(), Decimal.of(availability.percent()), availability.fits(),
 				availability.terms()
 					.stream()
 					.map((term) -> new Budget.Assumed(term.event(), term.perYear(), term.seconds(), term.people()))

@@ -10,7 +10,7 @@ import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.report.view.ReportView;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the hosts of both sites, and the connections between them. */
@@ -43,21 +43,24 @@ public final class Machines {
 		List<ReportView.Port> ports = new ArrayList<>();
 		plan.flows()
 			.forEach((flow) -> ports.add(new ReportView.Port(flow.from().title(), flow.to().title(),
-					(flow.port() == 0) ? Messages.text("port.vrrp") : flow.port() + "/" + flow.protocol(),
-					(plan.shape().platform().installed() || !flow.ofPlaybooks()) ? flow.purpose()
-							: Messages.text("port.checks"))));
+					(flow.port() == 0) ? Message.of("port.vrrp") : port(flow.port(), flow.protocol()),
+					flow.purposeOn(plan.shape().platform()))));
 		OtherSite.of(plan)
 			.ifPresent((other) -> other.inbound()
 				.forEach((rule) -> ports.add(new ReportView.Port(
-						rule.sources().equals(other.addresses()) ? Messages.text("port.other-site")
-								: Messages.text("port.backup-host"),
-						Flow.Party.POSTGRESQL.title(), rule.port() + "/" + rule.protocol(), rule.purpose()))));
+						rule.sources().equals(other.addresses()) ? Message.of("port.other-site")
+								: Message.of("port.backup-host"),
+						Flow.Party.POSTGRESQL.title(), port(rule.port(), rule.protocol()), rule.purpose()))));
 		OtherSite.of(plan)
 			.filter((other) -> other.backupHosts() > 0)
 			.map(OtherSite::toBackupHost)
-			.ifPresent((rule) -> ports.add(new ReportView.Port(Messages.text("port.other-site"),
-					Messages.text("port.backup-host"), rule.port() + "/" + rule.protocol(), rule.purpose())));
+			.ifPresent((rule) -> ports.add(new ReportView.Port(Message.of("port.other-site"),
+					Message.of("port.backup-host"), port(rule.port(), rule.protocol()), rule.purpose())));
 		return ports;
+	}
+
+	private static Message port(int number, String protocol) {
+		return Message.plain(number + "/" + protocol);
 	}
 
 }

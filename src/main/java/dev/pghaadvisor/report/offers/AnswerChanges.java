@@ -9,6 +9,7 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.rules.Counterfactual;
+import dev.pghaadvisor.text.Message;
 
 /** Words the smallest changes that give blocked answers a design. */
 public final class AnswerChanges {
@@ -46,7 +47,7 @@ public final class AnswerChanges {
 			.allMatch((one) -> questionnaire.question(one.getKey()).defaultOption().equals(one.getValue()));
 	}
 
-	private static List<String> words(Map<String, String> change, Questionnaire questionnaire) {
+	private static List<Message> words(Map<String, String> change, Questionnaire questionnaire) {
 		return change.entrySet()
 			.stream()
 			.map((one) -> AnswerWords.answer(one.getKey(), one.getValue(), questionnaire))

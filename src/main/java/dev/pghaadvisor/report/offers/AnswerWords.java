@@ -14,19 +14,19 @@ public final class AnswerWords {
 	}
 
 	/** Formats a question with an option. */
-	public static String answer(String questionId, String option, Questionnaire questionnaire) {
+	public static Message answer(String questionId, String option, Questionnaire questionnaire) {
 		Question question = questionnaire.question(questionId);
-		return question.text() + " " + question.option(option).label();
+		return question.wording().then(question.labelOf(question.option(option)));
 	}
 
 	/** Falls back on the option's label, for places that also name the question. */
 	public static Said said(Answer answer) {
-		return said(answer, answer.option().label());
+		return said(answer, answer.label());
 	}
 
-	public static Said said(Answer answer, String otherwise) {
+	public static Said said(Answer answer, Message otherwise) {
 		String key = "said." + answer.question().id() + "." + answer.option().id();
-		return new Said(Message.find(key).orElse(Message.plain(otherwise)), answer.source() != AnswerSource.GIVEN);
+		return new Said(Message.find(key).orElse(otherwise), answer.source() != AnswerSource.GIVEN);
 	}
 
 }

@@ -12,25 +12,24 @@ import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 
 /** Names an offer after the cluster that it opens. */
 record Label(Recommendation now, Result result) {
 
 	/** The questions of custom rules are named by their text. */
-	String of(Map<String, String> change) {
-		Set<String> parts = new LinkedHashSet<>();
-		new TreeMap<>(change).forEach((question, option) -> parts
-			.add(question.equals("hosts") ? machines().english() : answer(question, option)));
+	Message of(Map<String, String> change) {
+		Set<Message> parts = new LinkedHashSet<>();
+		new TreeMap<>(change)
+			.forEach((question, option) -> parts.add(question.equals("hosts") ? machines() : answer(question, option)));
 		ClusterPlan before = this.now.plan();
 		if (before != null && after().single() != before.shape().single()) {
-			parts.add(machines().english());
+			parts.add(machines());
 		}
 		if (before != null && after().has(Role.HAPROXY) && !before.shape().nodes().has(Role.HAPROXY)
 				&& !(change.containsKey("hosts") && machines().key().equals("action.add-proxies"))) {
-			parts.add(Messages.text("action.add-haproxy"));
+			parts.add(Message.of("action.add-haproxy"));
 		}
-		return String.join("; ", parts);
+		return Message.joined("; ", parts);
 	}
 
 	/** What we would recommend, for answers that have no design now. */
@@ -42,9 +41,8 @@ record Label(Recommendation now, Result result) {
 				this.result.machines());
 	}
 
-	private String answer(String question, String option) {
+	private Message answer(String question, String option) {
 		return Message.find("action." + question + "." + option)
-			.map(Message::english)
 			.orElseGet(() -> AnswerWords.answer(question, option, this.now.advice().answers().questionnaire()));
 	}
 

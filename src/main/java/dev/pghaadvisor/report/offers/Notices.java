@@ -52,10 +52,9 @@ public final class Notices {
 
 	private static ReportView.Notice notice(Finding finding, boolean repeats, @Nullable Remedy shared,
 			ReportView.@Nullable Fix fix) {
-		return new ReportView.Notice(finding.rule(), finding.message(), finding.because(),
-				(shared != null) ? shared.inYaml() : finding.change(), finding.sources(),
-				finding.effect() instanceof Effect.Miss, finding.effect().harm().id(), fix, finding.kind().id(),
-				finding.words(), shared, repeats);
+		return new ReportView.Notice(finding.rule(), finding.message(), finding.because(), finding.change(),
+				finding.sources(), finding.effect() instanceof Effect.Miss, finding.effect().harm().id(), fix,
+				finding.kind().id(), shared, repeats);
 	}
 
 	/**

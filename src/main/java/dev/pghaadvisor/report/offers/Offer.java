@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param action the button's label, or empty if no answer can make the change
  * @param query all answers after the change
  */
-public record Offer(Message gain, List<Message> costs, String action, String query, Kind kind) {
+public record Offer(Message gain, List<Message> costs, Message action, String query, Kind kind) {
 
 	public enum Kind {
 
@@ -35,7 +35,7 @@ public record Offer(Message gain, List<Message> costs, String action, String que
 
 	public Offer {
 		costs = List.copyOf(costs);
-		if (action.isEmpty() && gain.english().isEmpty()) {
+		if (action.isEmpty() && gain.isEmpty()) {
 			throw new IllegalArgumentException("An offer needs an action or a gain");
 		}
 	}
@@ -49,7 +49,7 @@ public record Offer(Message gain, List<Message> costs, String action, String que
 	 */
 	static Offer of(Remedy remedy, ReportView.@Nullable Fix fix, Message meets) {
 		return (fix != null) ? of(whole(remedy.words(), meets), fix)
-				: new Offer(remedy.words(), remedy.givesUp(), "", "", Kind.ANSWERS);
+				: new Offer(remedy.words(), remedy.givesUp(), Message.NONE, "", Kind.ANSWERS);
 	}
 
 	/**
@@ -91,7 +91,7 @@ public record Offer(Message gain, List<Message> costs, String action, String que
 	 * use for.
 	 */
 	public boolean onlyAButton() {
-		return this.gain.english().isEmpty() && this.costs.isEmpty();
+		return this.gain.isEmpty() && this.costs.isEmpty();
 	}
 
 }

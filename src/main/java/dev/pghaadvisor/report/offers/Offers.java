@@ -72,7 +72,7 @@ public final class Offers {
 			return offer;
 		}
 		Message others = Message.of("offer.also-for", titles(verdicts.subList(0, verdicts.size() - 1)));
-		return new Offer(offer.gain().then(others), offer.costs(), "", "", Offer.Kind.ANSWERS);
+		return new Offer(offer.gain().then(others), offer.costs(), Message.NONE, "", Offer.Kind.ANSWERS);
 	}
 
 	private static Message titles(List<Verdict> verdicts) {
@@ -125,8 +125,7 @@ public final class Offers {
 		Message gain = met.isEmpty()
 				? Objects.requireNonNullElse(other.asGood(), Message.of("offer.instead-of-" + this.view.design()))
 				: Message.of("offer.meets", met.size(), titles(met));
-		return new Offer(gain.then(other.saves()), other.givesUp(), other.words().english(), other.query(),
-				Offer.Kind.DESIGN);
+		return new Offer(gain.then(other.saves()), other.givesUp(), other.words(), other.query(), Offer.Kind.DESIGN);
 	}
 
 	private void add(Object part, Offer offer) {

@@ -6,13 +6,10 @@ import java.util.Optional;
 
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Section;
-import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
-import dev.pghaadvisor.rules.Words;
-import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,12 +60,6 @@ public record Arguments(Advice advice) {
 	public Optional<Finding> deciding() {
 		return strongest(this.advice.ruled()).filter((one) -> this.advice.design() == this.advice.ruled())
 			.filter((one) -> !isWeight(one) || lean(all()) != 0);
-	}
-
-	/** A finding's reason, with its key. */
-	public static Message because(Finding finding) {
-		Words words = finding.words();
-		return (words != null) ? words.because() : ReportView.ofRule(finding.rule(), "because", finding.because());
 	}
 
 	static boolean isWeight(Finding finding) {

@@ -17,7 +17,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.StandbySize;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.rules.Design;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +36,8 @@ public final class Contrasts {
 		}
 		List<Assessment> designs = designs(recommendation);
 		OtherSite other = OtherSite.of(cluster.plan()).orElse(null);
-		Map<String, Function<Assessment, String>> rows = new LinkedHashMap<>();
-		String outage = Messages.text("tile.outage");
+		Map<Message, Function<Assessment, Message>> rows = new LinkedHashMap<>();
+		Message outage = Message.of("tile.outage");
 		rows.put(outage, (one) -> one.outage().words());
 		rows.put(text("waiting"), Contrasts::waiting);
 		if (!cluster.plan().advice().answers().is("read-scaling", "none")) {
@@ -50,8 +50,7 @@ public final class Contrasts {
 			rows.put(text("link"), (one) -> text("link." + one.shape().design().id()));
 		}
 		if (cluster.shape().addOns().pooled()) {
-			rows.put(Messages.text("contrast.switchover"),
-					(one) -> text(one.shape().holdsClients() ? "held" : "dropped"));
+			rows.put(Message.of("contrast.switchover"), (one) -> text(one.shape().holdsClients() ? "held" : "dropped"));
 		}
 		else {
 			// A pooler hides the clients' addresses in both designs.
@@ -75,8 +74,8 @@ public final class Contrasts {
 		return (shape.design() == Design.FULL) ? "full" : shape.entry().balanced() ? "balancer" : "direct";
 	}
 
-	private static String text(String key, Object... arguments) {
-		return Messages.text("contrast." + key, arguments);
+	private static Message text(String key, Object... arguments) {
+		return Message.of("contrast." + key, arguments);
 	}
 
 	/** The machines of each design in the comparison, starting with the report's own. */
@@ -95,7 +94,7 @@ public final class Contrasts {
 	}
 
 	/** The host that takes over the VIP answers a keepalive with a reset. */
-	private static String waiting(Assessment cluster) {
+	private static Message waiting(Assessment cluster) {
 		String id = cluster.waitingQuery().id();
 		boolean vip = id.equals("shared-hosts") && cluster.shape().entry() == ClientAccess.KEEPALIVED;
 		return text("waiting." + (vip ? "shared-vip" : id));
@@ -105,10 +104,10 @@ public final class Contrasts {
 		return nodes.roles().stream().filter((roles) -> roles.contains(Role.HAPROXY)).count();
 	}
 
-	private static String operate(Shape shape, @Nullable OtherSite other) {
+	private static Message operate(Shape shape, @Nullable OtherSite other) {
 		long proxies = proxies(shape.nodes()) + ((other != null) ? proxies(standbyNodes(shape, other)) : 0);
-		return (proxies == 0) ? Messages.text("tile.machines", machines(shape, other))
-				: Messages.text("contrast.with-haproxy", machines(shape, other), proxies);
+		return (proxies == 0) ? Message.of("tile.machines", machines(shape, other))
+				: Message.of("contrast.with-haproxy", machines(shape, other), proxies);
 	}
 
 	/**

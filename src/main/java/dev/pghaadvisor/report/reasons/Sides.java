@@ -21,7 +21,6 @@ import dev.pghaadvisor.report.view.Outage;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 
 /**
  * Compares the two designs side by side. The benefits listed for the full design were
@@ -49,11 +48,10 @@ public final class Sides {
 		}
 		Design design = shape.design();
 		SurvivalClaims claims = new SurvivalClaims(cluster.survival());
-		return new ReportView.Side(design.id(), Messages.text(title(design, shape.entry())),
-				design == cluster.plan().shape().design(), shape.nodes().hosts(),
-				english(parts(shape.nodes(), shape.entry())), Messages.text(entryPoint(design, shape.entry())),
-				english(claims.survives()), english(claims.doesNotSurvive()), texts(gains(cluster)), outages,
-				forecast.measured(), whose(forecast).english());
+		return new ReportView.Side(design.id(), Message.of(title(design, shape.entry())),
+				design == cluster.plan().shape().design(), shape.nodes().hosts(), parts(shape.nodes(), shape.entry()),
+				Message.of(entryPoint(design, shape.entry())), claims.survives(), claims.doesNotSurvive(),
+				texts(gains(cluster)), outages, forecast.measured(), whose(forecast));
 	}
 
 	/** The outage's tile already says so if its own runs are from an earlier release. */
@@ -68,17 +66,17 @@ public final class Sides {
 	}
 
 	private static ReportView.Side oneServer(List<Outage> outages) {
-		return new ReportView.Side(Design.SIMPLE.id(), Messages.text("title.one-server"), true, 1,
-				texts("side.one-server.parts"), Messages.text("side.entry.server"), texts("side.server-survives"),
+		return new ReportView.Side(Design.SIMPLE.id(), Message.of("title.one-server"), true, 1,
+				texts("side.one-server.parts"), Message.of("side.entry.server"), texts("side.server-survives"),
 				texts("side.one-server.stops"), texts("side.fewest"), outages, List.of(),
-				Messages.text("outage.whose-server"));
+				Message.of("outage.whose-server"));
 	}
 
 	private static ReportView.Side twoServers(List<Outage> outages) {
-		return new ReportView.Side(Design.SIMPLE.id(), Messages.text("side.two-servers"), true, 2,
-				texts("side.two-servers.parts"), Messages.text("side.entry.leading-server"),
-				texts("side.server-survives"), texts("side.two-servers.stops"), texts("side.fewest"), outages,
-				List.of(), Messages.text("outage.whose-server"));
+		return new ReportView.Side(Design.SIMPLE.id(), Message.of("side.two-servers"), true, 2,
+				texts("side.two-servers.parts"), Message.of("side.entry.leading-server"), texts("side.server-survives"),
+				texts("side.two-servers.stops"), texts("side.fewest"), outages, List.of(),
+				Message.of("outage.whose-server"));
 	}
 
 	private static String title(Design design, ClientAccess entry) {
@@ -115,17 +113,17 @@ public final class Sides {
 		List<Message> parts = new ArrayList<>(List.of(Message.of("side.databases", nodes.databases()), etcd(nodes)));
 		boolean full = nodes.design() == Design.FULL;
 		if (entry == ClientAccess.KEEPALIVED) {
-			parts.add(inFront(nodes, full ? Messages.text("side.haproxy-and-keepalived") : "Keepalived"));
+			parts.add(inFront(nodes, full ? Message.of("side.haproxy-and-keepalived") : Message.plain("Keepalived")));
 			return parts;
 		}
 		if (full) {
-			parts.add(inFront(nodes, "HAProxy"));
+			parts.add(inFront(nodes, Message.plain("HAProxy")));
 		}
 		parts.add(Message.of(entry.balanced() ? "side.balancer" : "side.drivers"));
 		return parts;
 	}
 
-	private static Message inFront(Nodes nodes, String programs) {
+	private static Message inFront(Nodes nodes, Message programs) {
 		if (nodes.dedicated(Role.HAPROXY) > 0) {
 			return Message.of("side.on-own-hosts", programs, nodes.dedicated(Role.HAPROXY));
 		}
@@ -147,12 +145,8 @@ public final class Sides {
 		return Message.of("side.etcd.mixed", nodes.etcdMembers(), shared);
 	}
 
-	static List<String> english(List<Message> sentences) {
-		return sentences.stream().map(Message::english).toList();
-	}
-
-	private static List<String> texts(String... keys) {
-		return Stream.of(keys).map(Messages::text).toList();
+	private static List<Message> texts(String... keys) {
+		return Stream.of(keys).map((key) -> Message.of(key)).toList();
 	}
 
 	/**
@@ -165,14 +159,14 @@ public final class Sides {
 			return calculated;
 		}
 		return design.tested(Scenario.SWITCHOVER)
-			.map((tested) -> calculated.withUsual(tested.words().english()))
+			.map((tested) -> calculated.withUsual(tested.words()))
 			.orElse(calculated);
 	}
 
 	private static Outage outage(Forecast forecast, OutageFigures figures) {
 		return new Outage(forecast.scenario().id(), forecast.scenario().title(), forecast.best(), forecast.expected(),
-				forecast.worst(), forecast.unbounded(), forecast.clientSees().english(), forecast.how().english(),
-				forecast.evidence().english(), forecast.recording(),
+				forecast.worst(), forecast.unbounded(), forecast.clientSees(), forecast.how(), forecast.evidence(),
+				forecast.recording(),
 				forecast.runs()
 					.stream()
 					.map((run) -> new Outage.Run(run.client(), run.outageSeconds(), run.lostWrites(), run.saw()))
@@ -181,8 +175,7 @@ public final class Sides {
 					.stream()
 					.map((lane) -> new Outage.Expected(lane.client(), lane.lane().toString()))
 					.toList(),
-				new Outage.Figures(figures.boundSeconds(), figures.usually(), figures.atMost(), figures.range(),
-						figures.measured()),
+				new Outage.Figures(figures.boundSeconds(), figures.usually(), figures.atMost(), figures.range()),
 				forecast.waitsForRewind());
 	}
 

@@ -2,7 +2,6 @@ package dev.pghaadvisor.report.reasons;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
@@ -16,8 +15,8 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.report.failures.SurvivalClaims;
 import dev.pghaadvisor.report.machines.Orders;
 import dev.pghaadvisor.report.view.ReportView;
+import dev.pghaadvisor.text.Decimal;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the suitable sizes and shows what each larger size adds. */
@@ -42,17 +41,16 @@ public final class SizeTable {
 	}
 
 	/** Estimates the rebuild time, which is the same for all sizes. */
-	public static String rebuild(@Nullable ClusterPlan plan) {
+	public static Message rebuild(@Nullable ClusterPlan plan) {
 		if (plan == null || plan.shape().single()) {
-			return "";
+			return Message.NONE;
 		}
 		Message meanwhile = Message
 			.of((plan.shape().nodes().databases() == 2) ? "rebuild.one-copy" : "rebuild.fewer-replicas");
 		return Restore.ofReplica(plan)
-			.map((restore) -> Message.plain(restore.asRebuild()))
+			.map(Restore::asRebuild)
 			.orElseGet(() -> copying(Rebuild.of(plan)))
-			.then(meanwhile)
-			.english();
+			.then(meanwhile);
 	}
 
 	private static Message copying(Rebuild rebuild) {
@@ -63,54 +61,51 @@ public final class SizeTable {
 	}
 
 	/** The reason for choosing this size, or null if it isn't the chosen size. */
-	private static @Nullable String why(Assessment sizeOption, ClusterPlan plan) {
+	private static Message why(Assessment sizeOption, ClusterPlan plan) {
 		if (!sizeOption.shape().nodes().equals(plan.shape().nodes())) {
-			return null;
+			return Message.NONE;
 		}
-		return Messages.text(plan.advice().given().isPresent() ? "size.yours" : "size.recommended",
+		return Message.of(plan.advice().given().isPresent() ? "size.yours" : "size.recommended",
 				plan.advice().settings().reason(Footprint.CHOICE.id()).because());
 	}
 
-	private static ReportView.Size size(Assessment sizeOption, @Nullable Assessment before, @Nullable String why,
+	private static ReportView.Size size(Assessment sizeOption, @Nullable Assessment before, Message why,
 			Message total) {
 		return new ReportView.Size(
 				sizeOption.shape()
 					.preset()
-					.map((size) -> Messages.text("size.name." + size.id()))
+					.map((size) -> Message.of("size.name." + size.id()))
 					.orElseGet(() -> name(sizeOption)),
-				why != null, sizeOption.shape().nodes().hosts(), sizeOption.shape().services(),
-				sizeOption.outage().words(), sizeOption.loss().words(), sizeOption.availability().percent() + "%",
-				Sides.english(survives(sizeOption)),
-				Stream.of((before == null) ? "" : more(sizeOption, before), (why != null) ? why : "")
-					.filter((part) -> !part.isEmpty())
-					.collect(Collectors.joining(" ")),
-				total);
+				!why.isEmpty(), sizeOption.shape().nodes().hosts(), sizeOption.shape().services(),
+				sizeOption.outage().words(), sizeOption.loss().words(),
+				Message.of("unit.percent", Decimal.of(sizeOption.availability().percent())), survives(sizeOption),
+				((before == null) ? Message.NONE : more(sizeOption, before)).then(why), total);
 	}
 
-	private static String more(Assessment sizeOption, Assessment before) {
-		List<String> parts = new ArrayList<>();
+	private static Message more(Assessment sizeOption, Assessment before) {
+		List<Message> parts = new ArrayList<>();
 		long shorter = before.outage().typical() - sizeOption.outage().typical();
 		if (shorter != 0 && !before.outage().lost().unbounded() && !sizeOption.outage().lost().unbounded()) {
-			parts.add(Messages.text((shorter > 0) ? "size.faster" : "size.slower", Math.abs(shorter)));
+			parts.add(Message.of((shorter > 0) ? "size.faster" : "size.slower", Math.abs(shorter)));
 		}
 
 		List<String> known = survives(before).stream().map(Message::key).toList();
 		// A claim with exceptions names hosts that this table doesn't show.
 		survives(sizeOption).stream()
 			.filter((claim) -> claim.arguments().isEmpty() && !known.contains(claim.key()))
-			.forEach((claim) -> parts.add(Messages.text(claim.key() + ".sentence")));
+			.forEach((claim) -> parts.add(Message.of(claim.key() + ".sentence")));
 		Stream.of(Role.ETCD, Role.HAPROXY)
 			.filter((role) -> Orders.hasOwnHosts(sizeOption.shape().nodes(), role)
 					&& !Orders.hasOwnHosts(before.shape().nodes(), role))
-			.forEach((role) -> parts.add(Messages.text("why-hosts." + role.id())));
+			.forEach((role) -> parts.add(Message.of("why-hosts." + role.id())));
 		if (parts.isEmpty()) {
-			parts.add(Messages.text("size.no-benefit"));
+			parts.add(Message.of("size.no-benefit"));
 		}
 		int hosts = sizeOption.shape().nodes().hosts() - before.shape().nodes().hosts();
 		int services = sizeOption.shape().services() - before.shape().services();
-		parts.add(Messages.text("size.needs", counted("size.more-hosts.", hosts),
-				counted("size.more-services.", services)));
-		return String.join(" ", parts);
+		parts.add(
+				Message.of("size.needs", counted("size.more-hosts.", hosts), counted("size.more-services.", services)));
+		return Message.joined(" ", parts);
 	}
 
 	private static Message counted(String prefix, int difference) {
@@ -127,11 +122,11 @@ public final class SizeTable {
 		return new SurvivalClaims(size.survival()).survives();
 	}
 
-	private static String name(Assessment size) {
+	private static Message name(Assessment size) {
 		Nodes nodes = size.shape().nodes();
 		return (size.plan().advice().given().isPresent() && nodes.equals(size.plan().shape().nodes()))
-				? Messages.text("size.own-layout")
-				: Messages.text("size.hosts", nodes.databases(), nodes.hosts() - nodes.databases());
+				? Message.of("size.own-layout")
+				: Message.of("size.hosts", nodes.databases(), nodes.hosts() - nodes.databases());
 	}
 
 }

@@ -76,7 +76,7 @@ public final class TopicRows {
 		if (follows.isEmpty()) {
 			follows.add(Message.of(topic.id().equals("workload") ? "row.only-sizes" : "row.no-effect"));
 		}
-		return new Topic(topic.id(), topic.title(), answersIn(topic), follows, deciding.isPresent(), offersIn(topic));
+		return new Topic(topic.id(), topic.heading(), answersIn(topic), follows, deciding.isPresent(), offersIn(topic));
 	}
 
 	private boolean hasRow(Section topic) {
@@ -86,14 +86,14 @@ public final class TopicRows {
 
 	/** The verdict has given the deciding reason, so its row says what is behind it. */
 	private Message reason(Finding deciding) {
-		if (Arguments.because(deciding).key().startsWith("contest.need.")) {
+		if (deciding.because().key().startsWith("contest.need.")) {
 			return Message.of("row.design.need-first",
 					Message.of("requirement." + deciding.answers().keySet().iterator().next()));
 		}
 		return this.recommendation.explanation()
 			.lead(deciding)
 			.flatMap((lead) -> Message.find("row.decides." + deciding.rule()))
-			.orElseGet(() -> Arguments.because(deciding));
+			.orElseGet(() -> deciding.because());
 	}
 
 	private boolean isIn(Section topic, String question) {

@@ -10,7 +10,6 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /** States the recommendation in a line, and what runs where. */
@@ -19,26 +18,26 @@ public final class Headlines {
 	private Headlines() {
 	}
 
-	public static String headline(@Nullable ClusterPlan plan, boolean running) {
+	public static Message headline(@Nullable ClusterPlan plan, boolean running) {
 		if (plan == null) {
-			return Messages.text("headline.none");
+			return Message.of("headline.none");
 		}
 		Shape shape = plan.shape();
 		OtherSite other = OtherSite.of(plan).orElse(null);
 		String verb = running ? "headline.keep" : "headline.build";
 		if (shape.single()) {
-			return Messages.text(verb + servers(shape, other));
+			return Message.of(verb + servers(shape, other));
 		}
 		String key = verb + "-" + shape.design().id();
 		int hosts = shape.nodes().hosts();
 		if (other != null) {
-			return Messages.text(shape.addOns().backupHost() ? key + ".backups" : key, other.total(), hosts,
+			return Message.of(shape.addOns().backupHost() ? key + ".backups" : key, other.total(), hosts,
 					other.shape().nodes().hosts(), other.backupHosts());
 		}
 		if (shape.backupsOnWitness() && shape.nodes().hasWitness()) {
-			return Messages.text(key + ".witness", hosts - 1);
+			return Message.of(key + ".witness", hosts - 1);
 		}
-		return Messages.text(key + ".on", machines(shape));
+		return Message.of(key + ".on", machines(shape));
 	}
 
 	private static String servers(Shape shape, @Nullable OtherSite other) {

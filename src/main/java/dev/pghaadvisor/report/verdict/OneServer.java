@@ -6,7 +6,6 @@ import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 record OneServer(ClusterPlan plan) {
 
 	ReportView.Tile outage(Message limit, @Nullable Boolean kept) {
-		return new ReportView.Tile("outage", Messages.text("tile.server-outage"),
-				Messages.text(standby() ? "outage.until-promoted" : "tile.until-back"),
-				limit.then(Message.of("tile.no-failover")).english(), kept);
+		return new ReportView.Tile("outage", Message.of("tile.server-outage"),
+				Message.of(standby() ? "outage.until-promoted" : "tile.until-back"),
+				limit.then(Message.of("tile.no-failover")), kept);
 	}
 
 	ReportView.Tile loss(ServerLoss loss, Message limit, @Nullable Boolean kept) {
@@ -28,15 +27,15 @@ record OneServer(ClusterPlan plan) {
 			case SINCE_OWN_BACKUP -> "tile.own-backups";
 			case EVERYTHING -> "tile.only-copy";
 		};
-		return new ReportView.Tile("loss", Messages.text("tile.server-loss"), loss.words(),
-				Message.of(why).then(limit).english(), kept);
+		return new ReportView.Tile("loss", Message.of("tile.server-loss"), loss.words(), Message.of(why).then(limit),
+				kept);
 	}
 
 	ReportView.Tile work() {
 		Shape shape = this.plan.shape();
-		return new ReportView.Tile("work", Messages.text("tile.work"),
-				Messages.text(shape.addOns().backupHost() ? "tile.one-host-and-backups" : "tile.one-host"),
-				Messages.text("tile.services", shape.services()), null);
+		return new ReportView.Tile("work", Message.of("tile.work"),
+				Message.of(shape.addOns().backupHost() ? "tile.one-host-and-backups" : "tile.one-host"),
+				Message.of("tile.services", shape.services()), null);
 	}
 
 	private boolean standby() {

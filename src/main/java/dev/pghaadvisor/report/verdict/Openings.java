@@ -18,7 +18,6 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.report.reasons.Arguments;
 import dev.pghaadvisor.report.reasons.Contrasts;
 import dev.pghaadvisor.report.view.Opening;
-import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
@@ -83,13 +82,9 @@ public final class Openings {
 			return Message.of("reason.chosen-over-" + advice.ruled().id());
 		}
 		return KeyResults.overriding(recommendation)
-			.map(Message::plain)
-			.or(() -> deciding.map((one) -> recommendation.explanation()
-				.lead(one)
-				.map((lead) -> ReportView.ofRule(one.rule(), "lead", lead))
-				.orElseGet(() -> withoutLead(one))))
+			.or(() -> deciding.map((one) -> recommendation.explanation().lead(one).orElseGet(() -> withoutLead(one))))
 			// One typed host leaves no rule that takes a side.
-			.or(() -> advice.given().filter((any) -> single).map(Message::plain))
+			.or(() -> advice.given().filter((any) -> single))
 			.orElse(Message.of("reason.tie"));
 	}
 
@@ -98,7 +93,7 @@ public final class Openings {
 		return (deciding.effect() instanceof Effect.Prevail)
 				? Message.of("reason." + deciding.rule(),
 						Message.of("requirement." + deciding.answers().keySet().iterator().next()))
-				: Arguments.because(deciding);
+				: deciding.because();
 	}
 
 	/**

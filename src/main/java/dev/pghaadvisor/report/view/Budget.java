@@ -2,14 +2,17 @@ package dev.pghaadvisor.report.view;
 
 import java.util.List;
 
+import dev.pghaadvisor.text.Decimal;
+import dev.pghaadvisor.text.Message;
+
 /**
  * Yearly downtime in seconds: the allowed budget and the estimate.
  */
-public record Budget(String target, double allowedSeconds, double machineSeconds, double peopleSeconds, String percent,
-		boolean fits, List<Assumed> terms) {
+public record Budget(Decimal target, double allowedSeconds, double machineSeconds, double peopleSeconds,
+		Decimal percent, boolean fits, List<Assumed> terms) {
 
 	/** An assumption behind the downtime estimate. */
-	public record Assumed(String event, double perYear, double seconds, boolean people) {
+	public record Assumed(Message event, double perYear, double seconds, boolean people) {
 
 	}
 

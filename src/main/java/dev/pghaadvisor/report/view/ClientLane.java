@@ -3,9 +3,10 @@ package dev.pghaadvisor.report.view;
 import java.util.List;
 
 import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.text.Message;
 
 /** One client's timeline in the failure chart, starting at the fault. */
-public record ClientLane(String client, List<Stretch> stretches) {
+public record ClientLane(Message client, List<Stretch> stretches) {
 
 	public ClientLane {
 		stretches = List.copyOf(stretches);

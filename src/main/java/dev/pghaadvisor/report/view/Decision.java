@@ -4,7 +4,6 @@ import java.util.List;
 
 import dev.pghaadvisor.rules.Remedy;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,8 +78,8 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	}
 
 	/** Such as "Your stated requirements: 6 of 7 met". */
-	public String score() {
-		return Messages.text("decision.score", this.requirements.size() - unmet().size(), this.requirements.size());
+	public Message score() {
+		return Message.of("decision.score", this.requirements.size() - unmet().size(), this.requirements.size());
 	}
 
 	public List<Verdict> unmet() {

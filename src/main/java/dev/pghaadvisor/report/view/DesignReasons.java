@@ -22,7 +22,7 @@ public record DesignReasons(List<Topic> topics, String query) {
 	 * @param decides whether one of its answers decided the design
 	 * @param offers other clusters that meet the same requirements
 	 */
-	public record Topic(String id, String title, List<Said> answers, List<Message> follows, boolean decides,
+	public record Topic(String id, Message title, List<Said> answers, List<Message> follows, boolean decides,
 			List<OtherCluster> offers) {
 
 		public Topic {

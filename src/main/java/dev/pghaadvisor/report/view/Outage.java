@@ -2,6 +2,8 @@ package dev.pghaadvisor.report.view;
 
 import java.util.List;
 
+import dev.pghaadvisor.text.Message;
+
 /**
  * A predicted outage, in seconds.
  *
@@ -10,8 +12,8 @@ import java.util.List;
  * @param figures the times that are shown
  * @param waitsForRewind whether an unbounded outage ends without a repair
  */
-public record Outage(String scenario, String title, double best, double expected, double worst, boolean unbounded,
-		String clientSees, String how, String evidence, String recording, List<Run> runs, List<Expected> lanes,
+public record Outage(String scenario, Message title, double best, double expected, double worst, boolean unbounded,
+		Message clientSees, Message how, Message evidence, String recording, List<Run> runs, List<Expected> lanes,
 		Figures figures, boolean waitsForRewind) {
 
 	public Outage {
@@ -26,7 +28,7 @@ public record Outage(String scenario, String title, double best, double expected
 	 * @param range from the best case to the bound
 	 * @param measured what new connections saw in the lab with these settings, or empty
 	 */
-	public record Figures(double boundSeconds, String usually, String atMost, String range, String measured) {
+	public record Figures(double boundSeconds, Message usually, Message atMost, Message range) {
 	}
 
 	/**

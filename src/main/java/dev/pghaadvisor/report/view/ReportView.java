@@ -1,7 +1,6 @@
 package dev.pghaadvisor.report.view;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -15,7 +14,6 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.Remedy;
 import dev.pghaadvisor.rules.RuleSource;
-import dev.pghaadvisor.rules.Words;
 import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -61,15 +59,14 @@ import org.jspecify.annotations.Nullable;
  * @param drawing the layers, or null without a cluster
  * @param recovery the tables of failures, or null without a cluster
  */
-public record ReportView(@Nullable String design, String headline, String summary, String why, String advised,
+public record ReportView(@Nullable String design, Message headline, Message summary, Message why, Message advised,
 		List<Tile> tiles, String cluster, CoverPage sheet, List<GivenAnswer> answers, List<Reason> reasons,
 		List<Change> changes, List<Notice> warnings, List<Notice> blockers, List<Side> sides, List<Size> sizes,
-		String rebuild, List<Machine> machines, List<Port> ports, List<Chosen> settings, @Nullable Budget availability,
-		List<String> steps, List<String> missing, String rulesVersion, String generatorVersion,
-		Alternatives alternatives, List<Contrast> comparison, Facts facts, Decision decision,
-		@Nullable ClusterChange clusterChange, @Nullable Replay replay, @Nullable ClientSettings clientSettings,
-		@Nullable Opening opening, @Nullable DesignReasons designReasons, @Nullable Drawing drawing,
-		@Nullable Recovery recovery) {
+		Message rebuild, List<Machine> machines, List<Port> ports, List<Chosen> settings, @Nullable Budget availability,
+		String rulesVersion, String generatorVersion, Alternatives alternatives, List<Contrast> comparison, Facts facts,
+		Decision decision, @Nullable ClusterChange clusterChange, @Nullable Replay replay,
+		@Nullable ClientSettings clientSettings, @Nullable Opening opening, @Nullable DesignReasons designReasons,
+		@Nullable Drawing drawing, @Nullable Recovery recovery) {
 
 	public ReportView {
 		tiles = List.copyOf(tiles);
@@ -83,13 +80,7 @@ public record ReportView(@Nullable String design, String headline, String summar
 		machines = List.copyOf(machines);
 		ports = List.copyOf(ports);
 		settings = List.copyOf(settings);
-		steps = List.copyOf(steps);
-		missing = List.copyOf(missing);
 		comparison = List.copyOf(comparison);
-	}
-
-	public static Message ofRule(String rule, String field, String english) {
-		return Message.written("rule." + rule + "." + field, english);
 	}
 
 	/** Formats answers as a query string. Ids need no escaping. */
@@ -104,7 +95,7 @@ public record ReportView(@Nullable String design, String headline, String summar
 		return this.sides.stream().limit(1).toList();
 	}
 
-	public List<String> designs() {
+	public List<Message> designs() {
 		return this.sides.stream().map(Side::title).toList();
 	}
 
@@ -143,7 +134,7 @@ public record ReportView(@Nullable String design, String headline, String summar
 			return change.headline();
 		}
 		Opening opening = opening();
-		return (opening != null) ? opening.title() : Message.plain(headline());
+		return (opening != null) ? opening.title() : headline();
 	}
 
 	/**
@@ -176,16 +167,16 @@ public record ReportView(@Nullable String design, String headline, String summar
 	 * @param id what the tile states, such as outage or loss
 	 * @param bound the worst case if the value is the usual one
 	 */
-	public record Tile(String id, String about, String value, String wish, @Nullable Boolean kept,
+	public record Tile(String id, Message about, Message value, Message wish, @Nullable Boolean kept,
 			@Nullable Message bound) {
 
-		public Tile(String id, String about, String value, String wish, @Nullable Boolean kept) {
+		public Tile(String id, Message about, Message value, Message wish, @Nullable Boolean kept) {
 			this(id, about, value, wish, kept, null);
 		}
 
 		/** The bound and the other small print. */
-		public String note() {
-			return (this.bound != null) ? (this.bound + " " + this.wish).strip() : this.wish;
+		public Message note() {
+			return (this.bound != null) ? this.bound.then(this.wish) : this.wish;
 		}
 
 		public boolean missed() {
@@ -198,20 +189,12 @@ public record ReportView(@Nullable String design, String headline, String summar
 	 * A question with its answer. The source is "given", "default", "derived", "changed"
 	 * or "assumed" (for "not sure").
 	 */
-	public record GivenAnswer(String id, String question, String option, String answer, String meaning, String source) {
+	public record GivenAnswer(String id, Message question, String option, Message answer, Message meaning,
+			String source) {
 
-		/** Summarises the question and its answer in a few words. */
-		public String briefly() {
-			return brief(this.id, this.answer);
-		}
-
-		/**
-		 * Shortens a question and its answer for a link, such as {@code Team: No one}.
-		 */
-		public static String brief(String question, String option) {
-			String name = (question.length() <= 3) ? question.toUpperCase(Locale.ROOT)
-					: Character.toUpperCase(question.charAt(0)) + question.substring(1).replace('-', ' ');
-			return name + ": " + option;
+		/** Names the question in a word or two, as in "Backups: S3". */
+		public Message briefly() {
+			return Message.of("answer.brief", Message.find("brief." + this.id).orElse(this.question), this.answer);
 		}
 
 	}
@@ -221,12 +204,8 @@ public record ReportView(@Nullable String design, String headline, String summar
 	 *
 	 * @param design the design that the rule argues for
 	 */
-	public record Reason(String rule, String design, String effect, String because, List<String> answers,
+	public record Reason(String rule, String design, Message effect, Message because, List<Message> answers,
 			List<RuleSource> sources) {
-
-		public Message reason() {
-			return ofRule(this.rule, "because", this.because);
-		}
 
 	}
 
@@ -236,7 +215,7 @@ public record ReportView(@Nullable String design, String headline, String summar
 	 * @param words each question with its new answer
 	 * @param answers all answers after the change
 	 */
-	public record Change(List<String> words, Map<String, String> answers, Message outcome) {
+	public record Change(List<Message> words, Map<String, String> answers, Message outcome) {
 
 		public String query() {
 			return ReportView.query(this.answers);
@@ -251,28 +230,19 @@ public record ReportView(@Nullable String design, String headline, String summar
 	 * @param harm the id of a {@link Harm}
 	 * @param fix the changed answer that removes the warning, if there is one
 	 * @param kind the id of a {@link Finding.Kind}
-	 * @param words the sentences with their keys, unless the rule's id gives the keys
 	 * @param sharedRemedy the remedy of the requirement that the warning is about, if it
 	 * replaces the warning's own
 	 * @param repeats whether a verdict says the same, so that only the details list it
 	 */
-	public record Notice(String rule, String message, String because, String change, List<RuleSource> sources,
-			boolean missed, String harm, @Nullable Fix fix, String kind, @Nullable Words words,
-			@Nullable Remedy sharedRemedy, boolean repeats) {
-
-		public Message headline() {
-			return (this.words != null) ? this.words.message() : ofRule(this.rule, "message", this.message);
-		}
-
-		public Message reason() {
-			return (this.words != null) ? this.words.because() : ofRule(this.rule, "because", this.because);
-		}
+	public record Notice(String rule, Message headline, Message reason, Message change, List<RuleSource> sources,
+			boolean missed, String harm, @Nullable Fix fix, String kind, @Nullable Remedy sharedRemedy,
+			boolean repeats) {
 
 		public Message remedy() {
 			if (this.sharedRemedy != null) {
 				return this.sharedRemedy.words();
 			}
-			return (this.words != null) ? this.words.change() : ofRule(this.rule, "change", this.change);
+			return this.change;
 		}
 
 		public boolean has(Harm level) {
@@ -288,7 +258,7 @@ public record ReportView(@Nullable String design, String headline, String summar
 	 * @param query all answers after the change, as a query string
 	 * @param givesUp what gets worse with it
 	 */
-	public record Fix(String words, String query, List<Message> givesUp) {
+	public record Fix(Message words, String query, List<Message> givesUp) {
 
 		public Fix {
 			givesUp = List.copyOf(givesUp);
@@ -297,7 +267,7 @@ public record ReportView(@Nullable String design, String headline, String summar
 	}
 
 	/** One aspect of both designs, with a cell for each of the report's sides. */
-	public record Contrast(String about, List<String> cells) {
+	public record Contrast(Message about, List<Message> cells) {
 
 		public Contrast {
 			cells = List.copyOf(cells);
@@ -310,9 +280,9 @@ public record ReportView(@Nullable String design, String headline, String summar
 	 *
 	 * @param whose the clients that the figures apply to
 	 */
-	public record Side(String design, String title, boolean recommended, int hosts, List<String> parts,
-			String vipHolder, List<String> survives, List<String> doesNotSurvive, List<String> gains,
-			List<Outage> forecasts, List<String> measured, String whose) {
+	public record Side(String design, Message title, boolean recommended, int hosts, List<Message> parts,
+			Message vipHolder, List<Message> survives, List<Message> doesNotSurvive, List<Message> gains,
+			List<Outage> forecasts, List<String> measured, Message whose) {
 
 		public Side {
 			measured = List.copyOf(measured);
@@ -327,8 +297,8 @@ public record ReportView(@Nullable String design, String headline, String summar
 	 * first row
 	 * @param total the cores, RAM and disk of all machines
 	 */
-	public record Size(String name, boolean recommended, int hosts, int services, String outage, String loss,
-			String availability, List<String> survives, String more, @Nullable Message total) {
+	public record Size(Message name, boolean recommended, int hosts, int services, Message outage, Message loss,
+			Message availability, List<Message> survives, Message more, @Nullable Message total) {
 
 		public Size {
 			survives = List.copyOf(survives);
@@ -362,12 +332,12 @@ public record ReportView(@Nullable String design, String headline, String summar
 	}
 
 	/** A network connection that the firewall allows. */
-	public record Port(String from, String to, String port, String purpose) {
+	public record Port(Message from, Message to, Message port, Message purpose) {
 
 	}
 
 	/** A setting with the reason for its value. */
-	public record Chosen(String name, String value, String because) {
+	public record Chosen(String name, String value, Message because) {
 
 	}
 

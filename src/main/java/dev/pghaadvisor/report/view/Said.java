@@ -1,7 +1,6 @@
 package dev.pghaadvisor.report.view;
 
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 
 /**
  * An answer in a few words that make sense without its question.
@@ -12,7 +11,7 @@ public record Said(Message words, boolean assumed) {
 
 	@Override
 	public String toString() {
-		return this.assumed ? Messages.text("said.assumed", this.words) : this.words.english();
+		return this.assumed ? Message.of("said.assumed", this.words).english() : this.words.english();
 	}
 
 }

@@ -79,7 +79,7 @@ record EvidenceChart(List<FailureChart.Tick> ticks, List<Group> groups) {
 		return new EvidenceChart(FailureChart.ticks(seconds),
 				figures.headline()
 					.stream()
-					.map((scenario) -> new Group(scenario.title(),
+					.map((scenario) -> new Group(scenario.title().english(),
 							figures.clusters()
 								.stream()
 								.flatMap((cluster) -> cluster.evidence()

@@ -3,6 +3,7 @@ package dev.pghaadvisor.web.catalogue;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -19,6 +20,7 @@ import dev.pghaadvisor.rules.Rule;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Situation;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.GivenAnswers;
 
 import org.springframework.stereotype.Controller;
@@ -64,14 +66,15 @@ class RulesController {
 	 *
 	 * @param expected the expected result, or empty if it matches the recommendation
 	 */
-	record SituationLine(String id, String title, String told, String recommended, String expected, String because,
+	record SituationLine(String id, Message title, Message told, Message recommended, String expected, Message because,
 			String link) {
 
 		static SituationLine of(Situation situation, Advisor advisor) {
 			Recommendation recommendation = advisor.consult(situation.answers(), Map.of());
 			Summary summary = recommendation.summary();
-			String recommended = recommendation.hasBundle() ? summary.title() + ", " + summary.entry() : String
-				.join(" ", recommendation.advice().blockers().stream().map((one) -> one.message()).toList());
+			Message recommended = recommendation.hasBundle()
+					? Message.joined(", ", List.of(summary.title(), summary.entry())) : Message.joined(" ",
+							recommendation.advice().blockers().stream().map((one) -> one.message()).toList());
 			Map<String, String> settings = recommendation.advice().settings().asMap();
 			List<String> blockers = recommendation.advice().blockers().stream().map((one) -> one.rule()).toList();
 			boolean same = situation.expected()
@@ -79,56 +82,39 @@ class RulesController {
 				.stream()
 				.allMatch((wanted) -> wanted.getKey().equals(Situation.BLOCKED) ? blockers.contains(wanted.getValue())
 						: wanted.getValue().equals(settings.get(wanted.getKey())));
-			return new SituationLine(situation.id(), situation.title(), situation.told(), recommended,
-					same ? "" : String.join(", ", situation.expected().values()), situation.because(),
+			return new SituationLine(situation.id(), situation.heading(), situation.story(), recommended,
+					same ? "" : String.join(", ", situation.expected().values()), situation.reason(),
 					GivenAnswers.link("/advice", situation.answers()));
 		}
 
 	}
 
 	/** A rule formatted for display. */
-	record RuleLine(String id, List<String> conditions, List<String> effects, String because,
+	record RuleLine(String id, List<Message> conditions, List<Message> effects, Message because,
 			List<RuleSource> sources) {
 
 		static RuleLine of(Rule rule, Questionnaire questionnaire) {
-			return new RuleLine(rule.id(),
-					Stream
-						.concat(rule.when()
-							.entrySet()
+			return new RuleLine(rule.id(), Stream
+				.concat(rule.when()
+					.entrySet()
+					.stream()
+					.map((entry) -> condition(questionnaire.question(entry.getKey()), entry.getValue())),
+						rule.failover()
 							.stream()
-							.map((entry) -> condition(entry.getKey(), List.copyOf(entry.getValue()), questionnaire)),
-								rule.failover()
-									.stream()
-									.sorted()
-									.map((kind) -> (kind == Failover.MANUAL) ? "No automatic failover"
-											: "Automatic failover"))
-						.toList(),
-					rule.effects().stream().map(RuleLine::effect).toList(), rule.because(), rule.sources());
+							.sorted()
+							.map((kind) -> Message
+								.of((kind == Failover.MANUAL) ? "rules.manual-failover" : "rules.automatic-failover")))
+				.toList(), rule.effects().stream().map(Effect::told).toList(), rule.because(), rule.sources());
 		}
 
-		private static String effect(Effect effect) {
-			return effect.word() + " " + effect.detail();
-		}
-
-		/**
-		 * Formats a condition with its question and labels, or with ids if there is no
-		 * such question.
-		 */
-		private static String condition(String key, List<String> options, Questionnaire questionnaire) {
-			return questionnaire.questions()
-				.stream()
-				.filter((question) -> question.id().equals(key))
-				.findFirst()
-				.map((question) -> question.text() + " " + labels(question, options))
-				.orElse(key + ": " + String.join(" or ", options));
-		}
-
-		private static String labels(Question question, List<String> options) {
-			return question.options()
-				.stream()
-				.filter((option) -> options.contains(option.id()))
-				.map((option) -> option.label())
-				.collect(Collectors.joining(" or "));
+		private static Message condition(Question question, Set<String> options) {
+			return question.wording()
+				.then(question.options()
+					.stream()
+					.filter((option) -> options.contains(option.id()))
+					.map(question::labelOf)
+					.reduce((one, next) -> Message.of("rules.either", one, next))
+					.orElse(Message.NONE));
 		}
 
 	}

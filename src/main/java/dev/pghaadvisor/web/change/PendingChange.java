@@ -64,7 +64,7 @@ record PendingChange(ClusterPlan running, Recommendation wanted) {
 	private static Recommendation consult(Advisor advisor, ClusterRequest request, BundleKind files) {
 		Recommendation recommendation = Advised.of(advisor, request).recommendation();
 		if (!recommendation.hasBundle()) {
-			throw new IllegalArgumentException(recommendation.blockedBecause());
+			throw new IllegalArgumentException(recommendation.blockedBecause().english());
 		}
 		return advisor.withFiles(recommendation, files);
 	}

@@ -74,7 +74,8 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 						Assumptions.MAX_MINUTES, (number) -> minutes.put(event, number)));
 			}
 			if (event.concerns(plan.shape())) {
-				groups.add(new Group(event.title(plan.shape()), event.because(plan.shape()).english(), fields));
+				groups
+					.add(new Group(event.title(plan.shape()).english(), event.because(plan.shape()).english(), fields));
 			}
 		}
 		return new AssumptionForm(groups, reader.carried, new TypedAssumptions(perYear, minutes), reader.canonical);

@@ -1,8 +1,10 @@
 package dev.pghaadvisor.web.landing;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.server.WebProperties;
 
 import org.springframework.stereotype.Component;
@@ -25,34 +27,26 @@ class Help {
 				PG HA Advisor recommends a high-availability design for PostgreSQL, explains why, and generates the config files.
 				Pass answers as parameters, and you get the same cluster as in the wizard.
 				If you leave out a question, the wizard's suggestion is used.
-
-				# The recommendation with its reasons, as text
-				curl -s '{}/advice/raw/report.md?criticality=revenue&rto=30s'
-
-				# Every question with its possible answers
-				curl -s {}/api/v1/questionnaire
-
-				# One file or the whole bundle, with example names and addresses
-				curl -s '{}/advice/raw/hosts/pg1/etc/patroni/config.yml?rpo=zero'
-				curl -fsS '{}/advice/bundle.zip?rpo=zero' -o bundle.zip
-
-				# The recommendation as JSON, and files with your own host names
-				curl -s -H 'Content-Type: application/json' -d '{"answers": {"rpo": "zero"}}' {}/api/v1/advice
-				curl -fsS -H 'Content-Type: application/json' -d '{"inventory": {"cluster": "orders"}}' {}/api/v1/bundle.zip -o bundle.zip
-
-				# The full API description
-				curl -s {}/v3/api-docs
 				"""
-			.replace("{}", this.properties.link(""));
+				+ examples().stream()
+					.map((one) -> "\n# " + one.title() + "\n" + String.join("\n", one.commands()) + "\n")
+					.collect(Collectors.joining());
 	}
 
-	/** The commands in the help text, grouped by the comment above them. */
 	List<Example> examples() {
-		return Stream.of(text().split("\n+# "))
-			.skip(1)
-			.map((block) -> block.lines().toList())
-			.map((lines) -> new Example(lines.get(0), lines.subList(1, lines.size())))
-			.toList();
+		return List.of(example("api-example.report", "curl -s '{}/advice/raw/report.md?criticality=revenue&rto=30s'"),
+				example("api-example.questions", "curl -s {}/api/v1/questionnaire"),
+				example("api-example.files", "curl -s '{}/advice/raw/hosts/pg1/etc/patroni/config.yml?rpo=zero'",
+						"curl -fsS '{}/advice/bundle.zip?rpo=zero' -o bundle.zip"),
+				example("api-example.json",
+						"curl -s -H 'Content-Type: application/json' -d '{\"answers\": {\"rpo\": \"zero\"}}' {}/api/v1/advice",
+						"curl -fsS -H 'Content-Type: application/json' -d '{\"inventory\": {\"cluster\": \"orders\"}}' {}/api/v1/bundle.zip -o bundle.zip"),
+				example("api-example.description", "curl -s {}/v3/api-docs"));
+	}
+
+	private Example example(String key, String... commands) {
+		return new Example(Message.of(key),
+				Stream.of(commands).map((command) -> command.replace("{}", this.properties.link(""))).toList());
 	}
 
 	/** Returns whether the client is a command-line tool. */
@@ -60,7 +54,7 @@ class Help {
 		return READERS.stream().anyMatch(userAgent::startsWith);
 	}
 
-	record Example(String title, List<String> commands) {
+	record Example(Message title, List<String> commands) {
 	}
 
 }

@@ -16,6 +16,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.report.drawing.Diagram;
 import dev.pghaadvisor.report.view.ReportView.Machine;
 import dev.pghaadvisor.rules.Preset;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import jakarta.servlet.http.HttpServletResponse;
 
@@ -82,7 +83,7 @@ class HomeController {
 
 	private PresetCard preset(Preset preset) {
 		Evaluation evaluation = this.advisor.evaluate(preset.answers(), Map.of());
-		return new PresetCard(preset.title(), preset.description(), evaluation.summary().title(),
+		return new PresetCard(preset.heading(), preset.purpose(), evaluation.summary().title(),
 				GivenAnswers.link("/advice", evaluation.advice().answers().given()));
 	}
 
@@ -96,7 +97,7 @@ class HomeController {
 	record Fit(Claim claim, boolean asDrawn) {
 	}
 
-	record PresetCard(String title, String description, String leadsTo, String link) {
+	record PresetCard(Message title, Message description, Message leadsTo, String link) {
 	}
 
 }

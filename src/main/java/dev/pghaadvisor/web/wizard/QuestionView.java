@@ -8,6 +8,7 @@ import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Section;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.GivenAnswers;
 
 /**
@@ -59,8 +60,12 @@ record QuestionView(Prompt prompt, GivenAnswers given) {
 		return this.given.answers().answer(this.prompt.question()).option();
 	}
 
-	public String label() {
-		return this.prompt.label().isEmpty() ? question().text() : this.prompt.label();
+	public Message labelOf(Option option) {
+		return question().labelOf(option);
+	}
+
+	public Message label() {
+		return this.prompt.label().isEmpty() ? question().wording() : this.prompt.shortLabel();
 	}
 
 	/** The value of the selected input. */
@@ -73,9 +78,9 @@ record QuestionView(Prompt prompt, GivenAnswers given) {
 	 * Explains where a derived answer comes from. The text is empty if the page offers no
 	 * suggestion. A running cluster's answers change only when the user edits them.
 	 */
-	public String origin() {
+	public Message origin() {
 		boolean offered = !this.given.running() || follows();
-		return offered ? this.prompt.derive().map(Prompt.Derivation::note).orElse("") : "";
+		return this.prompt.origin().when(offered);
 	}
 
 	/** The option that applies if the user leaves the answer to the advisor. */

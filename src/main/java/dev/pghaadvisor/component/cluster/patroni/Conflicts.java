@@ -10,6 +10,7 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Chosen;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Settings for conflicts between queries and WAL replay on a replica. Every bundle
@@ -40,12 +41,11 @@ final class Conflicts {
 		Chosen<Boolean> feedback = advice.settings().get(FEEDBACK);
 		return List.of(dcs("max_standby_streaming_delay", delay.value() + "s", delay.reason().explained()),
 				dcs("max_standby_archive_delay", Math.min(delay.value(), MAX_ARCHIVE_DELAY) + "s",
-						"Before a replica takes over, it replays the WAL it has received. This setting limits how "
-								+ "long queries can delay that replay."),
+						Message.of("setting.max-standby-archive-delay")),
 				dcs("hot_standby_feedback", feedback.value() ? "on" : "off", feedback.reason().explained()));
 	}
 
-	private static Setting dcs(String name, String value, String because) {
+	private static Setting dcs(String name, String value, Message because) {
 		return new Setting(name, value, because, Scope.DCS);
 	}
 

@@ -1,10 +1,10 @@
 package dev.pghaadvisor.component.cluster.patroni;
 
-import java.util.Locale;
-
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.plan.settings.WriteLoad;
+import dev.pghaadvisor.text.Decimal;
+import dev.pghaadvisor.text.Message;
 
 /**
  * The WAL that the leader retains while a new replica is being cloned.
@@ -28,8 +28,8 @@ public record Copying(Rebuild rebuild, long kept, int peak) {
 	}
 
 	/** The highest average write rate at which cloning still succeeds. */
-	public String maxWalRate() {
-		return String.format(Locale.ROOT, "%.1f MB/s", this.kept / this.rebuild.seconds());
+	public Message maxWalRate() {
+		return Message.of("unit.megabytes-a-second", Decimal.of(this.kept / this.rebuild.seconds(), 1));
 	}
 
 	/**

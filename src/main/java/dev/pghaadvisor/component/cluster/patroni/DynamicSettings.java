@@ -8,7 +8,7 @@ import dev.pghaadvisor.bundle.view.Value;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 /**
  * The settings shared by all Patroni members, each with the reason given in the rules.
@@ -42,7 +42,7 @@ public record DynamicSettings(HostView view) {
 			settings.add(new Value("primary_stop_timeout", String.valueOf(ttl),
 					("PostgreSQL only stops after every logical replication client has confirmed all changes. "
 							+ "After %d s, Patroni kills PostgreSQL so that a switchover can continue. "
-							+ Messages.text("setting.replica-has-all"))
+							+ Message.of("setting.replica-has-all"))
 						.formatted(ttl)));
 		}
 		// Omit the setting when strict mode is off, so that a value set with edit-config

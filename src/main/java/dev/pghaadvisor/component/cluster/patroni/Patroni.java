@@ -33,6 +33,7 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Patroni and the PostgreSQL server that it manages.
@@ -172,16 +173,16 @@ public final class Patroni implements Component {
 	public List<Flow> flows(Shape shape) {
 		List<Flow> flows = new ArrayList<>();
 		if (shape.design() == Design.SIMPLE) {
-			flows.add(Flow.tcp(Party.APPLICATIONS, Party.POSTGRESQL, Ports.POSTGRESQL, "applications"));
+			flows
+				.add(Flow.tcp(Party.APPLICATIONS, Party.POSTGRESQL, Ports.POSTGRESQL, Message.of("port.applications")));
 			if (shape.entry().balanced()) {
-				flows.add(Flow.tcp(Party.BALANCER, Party.POSTGRESQL, Ports.PATRONI,
-						"health checks from the load balancer"));
+				flows
+					.add(Flow.tcp(Party.BALANCER, Party.POSTGRESQL, Ports.PATRONI, Message.of("port.balancer-checks")));
 			}
 		}
-		flows.add(Flow.tcp(Party.POSTGRESQL, Party.POSTGRESQL, Ports.POSTGRESQL, "replication and pg_rewind"));
-		flows.add(Flow.tcp(Party.POSTGRESQL, Party.POSTGRESQL, Ports.PATRONI,
-				"Patroni members: leader race, failsafe, switchover"));
-		flows.add(Flow.tcp(Party.POSTGRESQL, Party.ETCD, Ports.ETCD_CLIENT, "Patroni's leader key"));
+		flows.add(Flow.tcp(Party.POSTGRESQL, Party.POSTGRESQL, Ports.POSTGRESQL, Message.of("port.replication")));
+		flows.add(Flow.tcp(Party.POSTGRESQL, Party.POSTGRESQL, Ports.PATRONI, Message.of("port.patroni")));
+		flows.add(Flow.tcp(Party.POSTGRESQL, Party.ETCD, Ports.ETCD_CLIENT, Message.of("port.leader-key")));
 		return flows;
 	}
 

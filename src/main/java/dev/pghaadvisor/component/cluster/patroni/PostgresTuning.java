@@ -16,7 +16,7 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Chosen;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Chooses PostgreSQL's settings. Settings that must be the same on all hosts are stored
@@ -51,7 +51,7 @@ final class PostgresTuning {
 	 * Defaults are written explicitly, because a setting missing from the files would
 	 * keep its old value in etcd.
 	 */
-	private static final String OWN = "PostgreSQL's default.";
+	private static final Message OWN = Message.of("setting.postgresql-default");
 
 	private final List<Setting> settings = new ArrayList<>();
 
@@ -98,16 +98,12 @@ final class PostgresTuning {
 	private void connections() {
 		fromRule("max_connections", Sizes.MAX_CONNECTIONS, Scope.DCS);
 		dcs("max_worker_processes", String.valueOf(Math.max(WORKER_PROCESSES, this.sizes.cores())),
-				"One worker per core, but no fewer than PostgreSQL's default of 8. "
-						+ Messages.text("setting.replica-workers"));
+				Message.of("setting.max-worker-processes").then(Message.of("setting.replica-workers")));
 		dcs("max_locks_per_transaction", String.valueOf(this.locksPerTransaction),
-				"PostgreSQL's default. " + Messages.text("setting.replica-value"));
-		dcs("max_prepared_transactions", "0", "Off, because a forgotten prepared transaction holds up vacuum.");
-		dcs("idle_in_transaction_session_timeout", "1h",
-				"A forgotten open transaction holds up vacuum and keeps its locks. PostgreSQL terminates any "
-						+ "session that is idle in a transaction for an hour.");
-		dcs("track_commit_timestamp", "off",
-				"The cluster doesn't need this feature. The value must be the same on every host.");
+				OWN.then(Message.of("setting.replica-value")));
+		dcs("max_prepared_transactions", "0", Message.of("setting.max-prepared-transactions"));
+		dcs("idle_in_transaction_session_timeout", "1h", Message.of("setting.idle-in-transaction"));
+		dcs("track_commit_timestamp", "off", Message.of("setting.track-commit-timestamp"));
 	}
 
 	/**
@@ -122,26 +118,21 @@ final class PostgresTuning {
 		// A change restarts PostgreSQL, so there are only two values. The default of 10
 		// is enough for seven database hosts.
 		String senders = (needed <= 10) ? "10" : "40";
-		dcs("wal_level", "replica", "This level is sufficient for streaming replication.");
-		dcs("wal_log_hints", "on",
-				"pg_rewind needs either this setting or data checksums. Both are enabled, so pg_rewind still "
-						+ "works if you turn one off.");
-		dcs("max_wal_senders", senders, "One WAL sender per replica, plus spares for backups and a new replica.");
-		dcs("max_replication_slots", senders, "One slot per member, plus spares for backups and a new replica.");
+		dcs("wal_level", "replica", Message.of("setting.wal-level"));
+		dcs("wal_log_hints", "on", Message.of("setting.wal-log-hints"));
+		dcs("max_wal_senders", senders, Message.of("setting.max-wal-senders"));
+		dcs("max_replication_slots", senders, Message.of("setting.max-replication-slots"));
 		retainedWal();
 	}
 
 	private void retainedWal() {
 		if (this.rewindsWithoutArchive
 				&& this.sizes.walKeepForRewind() > this.sizes.walKeep(this.slotsOutliveMembers)) {
-			dcs("wal_keep_size", megabytes(this.sizes.walKeepForRewind()), Messages.text("setting.wal-for-rewind"));
+			dcs("wal_keep_size", megabytes(this.sizes.walKeepForRewind()), Message.of("setting.wal-for-rewind"));
 			return;
 		}
-		dcs("wal_keep_size", megabytes(this.sizes.walKeep(this.slotsOutliveMembers)),
-				this.slotsOutliveMembers
-						? "A replica that lost its slot can still catch up if it is no more than this far behind."
-						: "This Patroni version drops a member's slot when the member has been offline for ttl seconds."
-								+ " After that, only this setting keeps the WAL that a restarting replica needs.");
+		dcs("wal_keep_size", megabytes(this.sizes.walKeep(this.slotsOutliveMembers)), this.slotsOutliveMembers
+				? Message.of("setting.wal-keep-size") : Message.of("setting.wal-keep-size.old-patroni"));
 	}
 
 	/**
@@ -151,90 +142,65 @@ final class PostgresTuning {
 	 * disconnect a client that pauses while reading, or a base backup that stalls.
 	 */
 	private void deadPeers() {
-		dcs("tcp_keepalives_idle", "10",
-				"With the kernel's default of two hours, a dead client's sessions would stay open.");
-		dcs("tcp_keepalives_interval", "5", "Probe an idle client every 5 s.");
-		dcs("tcp_keepalives_count", "3", "Close the session after three unanswered probes (25 s in total).");
-		dcs("tcp_user_timeout", "0",
-				"Off, because this timeout would also disconnect a live client that pauses while reading. If "
-						+ "a dead client leaves data unacknowledged, the kernel also gives up after about 25 s "
-						+ "(tcp_retries2).");
-		dcs("client_connection_check_interval", "10s", "Cancel a running query if its client has disconnected.");
+		dcs("tcp_keepalives_idle", "10", Message.of("setting.tcp-keepalives-idle"));
+		dcs("tcp_keepalives_interval", "5", Message.of("setting.tcp-keepalives-interval"));
+		dcs("tcp_keepalives_count", "3", Message.of("setting.tcp-keepalives-count"));
+		dcs("tcp_user_timeout", "0", Message.of("setting.tcp-user-timeout"));
+		dcs("client_connection_check_interval", "10s", Message.of("setting.client-connection-check"));
 		Chosen<Integer> silence = this.advice.settings().get(PostgresSettings.REPLICATION_TIMEOUT);
 		dcs("wal_sender_timeout", silence.value() + "s", silence.reason().explained());
-		dcs("wal_receiver_timeout", silence.value() + "s", "Same as wal_sender_timeout.");
+		dcs("wal_receiver_timeout", silence.value() + "s", Message.of("setting.wal-receiver-timeout"));
 		// The classic mode only gains from this if a crashed leader restarts in place.
 		Synchronous mode = Synchronous.of(this.advice.settings());
 		if (mode.quorum() || mode.on() && PatroniTimers.of(this.advice.settings()).primaryStartTimeout() > 0) {
-			local("wal_retrieve_retry_interval", "500ms", Messages.text("setting.wal-retry"));
+			local("wal_retrieve_retry_interval", "500ms", Message.of("setting.wal-retry"));
 		}
 	}
 
 	private void archiving() {
-		dcs("archive_mode", "on",
-				"Archiving is enabled from the start, because turning it on later requires a restart.");
-		dcs("archive_command", "/bin/true", "Discards WAL, because there is no backup repository."
-				+ (this.installed ? " If you have set your own command, site.yml keeps it." : ""));
+		dcs("archive_mode", "on", Message.of("setting.archive-mode"));
+		dcs("archive_command", "/bin/true", Message.of("setting.archive-command.none")
+			.then(Message.of("setting.archive-command.own").when(this.installed)));
 	}
 
 	private void operation() {
-		dcs("password_encryption", "scram-sha-256", "All password rules in pg_hba.conf require SCRAM.");
-		dcs("wal_compression", "lz4", "Compression uses little CPU and leaves less WAL to write, send and replay.");
+		dcs("password_encryption", "scram-sha-256", Message.of("setting.password-encryption"));
+		dcs("wal_compression", "lz4", Message.of("setting.wal-compression"));
 		switch (this.sizes.work()) {
 			case OLTP -> {
-				dcs("jit", "off", "For short queries, JIT compilation takes more time than it saves.");
+				dcs("jit", "off", Message.of("setting.jit.off"));
 				dcs("default_statistics_target", "100", OWN);
 			}
 			case MIXED -> {
-				dcs("jit", "on", "For long queries, JIT compilation saves more time than it takes.");
-				dcs("jit_above_cost", "1000000",
-						"Ten times PostgreSQL's default, so that short queries aren't compiled.");
+				dcs("jit", "on", Message.of("setting.jit.mixed"));
+				dcs("jit_above_cost", "1000000", Message.of("setting.jit-above-cost"));
 				dcs("default_statistics_target", "100", OWN);
 			}
 			case ANALYTICS -> {
-				dcs("jit", "on",
-						"PostgreSQL's default. For queries that run for minutes, JIT compilation saves more time than"
-								+ " it takes.");
+				dcs("jit", "on", Message.of("setting.jit.analytics"));
 				dcs("jit_above_cost", "100000", OWN);
-				dcs("default_statistics_target", "500",
-						"Five times PostgreSQL's default, for better estimates on large tables. Planning takes "
-								+ "longer, but analytics workloads run few queries.");
+				dcs("default_statistics_target", "500", Message.of("setting.statistics-target"));
 			}
 		}
 	}
 
 	private void memory() {
 		Sizes sizes = this.sizes;
-		local("shared_buffers", megabytes(sizes.sharedBuffers()),
-				"A quarter of PostgreSQL's RAM (" + sizes.memoryReason() + ").");
+		local("shared_buffers", megabytes(sizes.sharedBuffers()), sizes.memoryReason());
 		boolean huge = sizes.sharedBuffers() >= HUGE_PAGES_THRESHOLD;
 		local("huge_pages", huge ? HugePages.WANTED : "off",
-				huge ? "With normal pages, each session needs a page table of up to 8 MB per 4 GB of shared buffers."
-						+ " Huge pages are reserved in 60-pg-ha-postgresql.conf. If huge pages aren't available, "
-						+ "PostgreSQL falls back to normal pages."
-						: "Huge pages only pay off with at least 4 GB of shared buffers.");
-		local("effective_cache_size", megabytes(sizes.memory() * 3 / 4),
-				"Three quarters of PostgreSQL's RAM. The planner assumes that this much data is cached.");
-		local("maintenance_work_mem", megabytes(sizes.maintenance()),
-				(sizes.work() == Work.ANALYTICS)
-						? "An eighth of PostgreSQL's RAM (up to 2 GB), for building indexes on large tables."
-						: "A sixteenth of PostgreSQL's RAM, up to 2 GB.");
-		local("autovacuum_work_mem", megabytes(sizes.vacuum()),
-				"Set to 1/64 of PostgreSQL's RAM, up to 2 GB. Every autovacuum worker can use this much at "
-						+ "the same time.");
-		local("work_mem", megabytes(sizes.workMemory()),
-				"Based on the RAM left after shared buffers, maintenance, autovacuum and 10 MB per "
-						+ "connection. Allows three sorts per connection and worker, with at least 4 MB each.");
+				huge ? Message.of("setting.huge-pages") : Message.of("setting.huge-pages.off"));
+		local("effective_cache_size", megabytes(sizes.memory() * 3 / 4), Message.of("setting.effective-cache-size"));
+		local("maintenance_work_mem", megabytes(sizes.maintenance()), (sizes.work() == Work.ANALYTICS)
+				? Message.of("setting.maintenance-work-mem.analytics") : Message.of("setting.maintenance-work-mem"));
+		local("autovacuum_work_mem", megabytes(sizes.vacuum()), Message.of("setting.autovacuum-work-mem"));
+		local("work_mem", megabytes(sizes.workMemory()), Message.of("setting.work-mem"));
 	}
 
 	private void wal() {
-		local("max_wal_size", megabytes(this.sizes.maxWal()),
-				"Sized for the write load, up to a quarter of the WAL disk space.");
-		local("min_wal_size", megabytes(Math.max(32, this.sizes.maxWal() / 4)),
-				"A quarter of max_wal_size, kept for reuse.");
-		local("max_slot_wal_keep_size", megabytes(this.sizes.slotKeep()),
-				"Half of the WAL disk space. A replica that stays down loses its slot before retained WAL "
-						+ "fills the leader's disk. You then have to rebuild the replica.");
+		local("max_wal_size", megabytes(this.sizes.maxWal()), Message.of("setting.max-wal-size"));
+		local("min_wal_size", megabytes(Math.max(32, this.sizes.maxWal() / 4)), Message.of("setting.min-wal-size"));
+		local("max_slot_wal_keep_size", megabytes(this.sizes.slotKeep()), Message.of("setting.max-slot-wal-keep-size"));
 	}
 
 	private void storageAndCores() {
@@ -243,29 +209,23 @@ final class PostgresTuning {
 		local("maintenance_io_concurrency",
 				String.valueOf(Math.max(this.maintenanceIoConcurrency,
 						this.advice.settings().value(EFFECTIVE_IO_CONCURRENCY))),
-				("Controls prefetching during WAL replay on replicas and in crash recovery. The value is never"
-						+ " lower than PostgreSQL's default of %d.")
-					.formatted(this.maintenanceIoConcurrency));
+				Message.of("setting.maintenance-io-concurrency", this.maintenanceIoConcurrency));
 		int cores = this.sizes.cores();
 		if (cores >= 4) {
 			String half = String.valueOf(Math.min(4, (cores + 1) / 2));
 			boolean analytics = this.sizes.work() == Work.ANALYTICS;
-			local("max_parallel_workers", String.valueOf(cores), "One worker per core.");
-			local("max_parallel_workers_per_gather", analytics ? String.valueOf((cores + 1) / 2) : half,
-					analytics ? "A query can use half of the cores, because few queries run at the same time."
-							: "A query can use half of the cores, up to a maximum of 4.");
-			local("max_parallel_maintenance_workers", half,
-					"An index build can use half of the cores, up to a maximum of 4.");
+			local("max_parallel_workers", String.valueOf(cores), Message.of("setting.parallel-workers"));
+			local("max_parallel_workers_per_gather", analytics ? String.valueOf((cores + 1) / 2) : half, analytics
+					? Message.of("setting.workers-per-gather.analytics") : Message.of("setting.workers-per-gather"));
+			local("max_parallel_maintenance_workers", half, Message.of("setting.maintenance-workers"));
 		}
 		if (this.advice.answers().get(DatabaseSize.CHOICE) == DatabaseSize.LARGE) {
-			local("autovacuum_vacuum_scale_factor", "0.05",
-					"Vacuum a table when 5% of its rows have changed. With the default of 20%, vacuuming a large "
-							+ "table takes many hours.");
-			local("autovacuum_vacuum_insert_scale_factor", "0.05", "The same threshold applies to inserted rows.");
+			local("autovacuum_vacuum_scale_factor", "0.05", Message.of("setting.vacuum-scale-factor"));
+			local("autovacuum_vacuum_insert_scale_factor", "0.05", Message.of("setting.vacuum-insert-scale-factor"));
 		}
 		if (this.sizes.vacuumWorkers() > 3) {
 			local("autovacuum_max_workers", String.valueOf(this.sizes.vacuumWorkers()),
-					"This host has enough cores for more than the default of 3 workers.");
+					Message.of("setting.autovacuum-workers"));
 		}
 	}
 
@@ -274,11 +234,11 @@ final class PostgresTuning {
 		this.settings.add(new Setting(name, chosen.value().toString(), chosen.reason().explained(), scope));
 	}
 
-	private void dcs(String name, String value, String because) {
+	private void dcs(String name, String value, Message because) {
 		this.settings.add(new Setting(name, value, because, Scope.DCS));
 	}
 
-	private void local(String name, String value, String because) {
+	private void local(String name, String value, Message because) {
 		this.settings.add(new Setting(name, value, because, Scope.LOCAL));
 	}
 

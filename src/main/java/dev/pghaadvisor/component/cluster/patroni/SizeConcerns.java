@@ -1,7 +1,6 @@
 package dev.pghaadvisor.component.cluster.patroni;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -16,7 +15,8 @@ import dev.pghaadvisor.plan.inventory.OwnSetting;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Decimal;
+import dev.pghaadvisor.text.Message;
 
 /** Warnings about hosts that are too small for the stated workload. */
 public final class SizeConcerns {
@@ -51,8 +51,8 @@ public final class SizeConcerns {
 		if (restore.minutes() < LONG * 60) {
 			return Optional.empty();
 		}
-		Effect warn = new Effect.Warn(restore.asRebuild(), Messages.text("rebuild.faster-repository"));
-		return Optional.of(new Finding("rebuild-takes-hours", warn, Map.of(), Messages.text("rebuild.unthrottled"),
+		Effect warn = new Effect.Warn(restore.asRebuild(), Message.of("rebuild.faster-repository"));
+		return Optional.of(new Finding("rebuild-takes-hours", warn, Map.of(), Message.of("rebuild.unthrottled"),
 				List.of(STANDBY)));
 	}
 
@@ -61,16 +61,12 @@ public final class SizeConcerns {
 			return Optional.empty();
 		}
 		Effect warn = new Effect.Warn(
-				"If you lose a database host, rebuilding its copy of the data takes about %s, assuming %d GB and a network speed of %s."
-					.formatted(rebuild.time(), rebuild.gigabytes(), rebuild.network()) + " "
-						+ Messages.text("rebuild.throttled"),
-				rebuild.isAtMaxRate() ? "" : "Use a faster network between the database hosts.");
+				Message.of("rebuild.cloning", rebuild.time(), rebuild.gigabytes(), rebuild.network())
+					.then(Message.of("rebuild.throttled")),
+				Message.of("rebuild.faster-network").when(!rebuild.isAtMaxRate()));
 		return Optional.of(new Finding("rebuild-takes-hours", warn, Map.of(),
-				("The replacement host copies %d GB at %s. That rate uses half of the bandwidth and leaves the"
-						+ " rest for normal traffic. Until the rebuild finishes, the cluster is more vulnerable to a "
-						+ "second failure.%s")
-					.formatted(rebuild.gigabytes(), rebuild.speed(),
-							rebuild.isOfAtLeastThat() ? " Each additional TB adds the same amount of time." : ""),
+				Message.of("rebuild.cloning.because", rebuild.gigabytes(), rebuild.speed())
+					.then(Message.of("rebuild.each-tb").when(rebuild.isOfAtLeastThat())),
 				List.of(STANDBY)));
 	}
 
@@ -87,27 +83,14 @@ public final class SizeConcerns {
 		}
 		// A slot can use up to half of the disk.
 		long disk = (long) Math.ceil(copying.needed() * 2 / 1024.0);
-		Effect warn = new Effect.Warn(
-				("A new replica takes %2$s to copy %1$d GB. The copy only succeeds if the leader writes less "
-						+ "than %3$s of WAL on average during that time.")
-					.formatted(copying.rebuild().gigabytes(), copying.rebuild().time(), copying.maxWalRate()),
-				"Provide %d GB of disk space for WAL, %sor add replicas when the write load is low.".formatted(disk,
-						fasterLink(copying)));
-		return Optional.of(new Finding("copy-outruns-its-slot", warn, Map.of(),
-				("While a replica is being cloned, the leader retains WAL for it, using up to half of the WAL "
-						+ "disk space. Even at a tenth of your assumed peak of %d MB/s, WAL exceeds that limit before "
-						+ "cloning finishes. The replica then loses its slot and can't catch up (requested WAL segment "
-						+ "has already been removed).")
-					.formatted(copying.peak()),
-				List.of(STANDBY)));
-	}
-
-	/**
-	 * Suggests a faster link. Returns an empty string if no link would be fast enough.
-	 */
-	private static String fasterLink(Copying copying) {
 		Copying faster = copying.fastEnough();
-		return faster.losesSlot() ? "" : "connect the database hosts at %s, ".formatted(faster.rebuild().network());
+		Effect warn = new Effect.Warn(
+				Message.of("copying.slow", copying.rebuild().gigabytes(), copying.rebuild().time(),
+						copying.maxWalRate()),
+				faster.losesSlot() ? Message.of("copying.change", disk)
+						: Message.of("copying.change-or-link", disk, faster.rebuild().network()));
+		return Optional.of(new Finding("copy-outruns-its-slot", warn, Map.of(),
+				Message.of("copying.because", copying.peak()), List.of(STANDBY)));
 	}
 
 	/** Warns if there isn't enough memory for the requested number of connections. */
@@ -134,21 +117,14 @@ public final class SizeConcerns {
 			.filter((name) -> name.matches(".*work_mem|shared_buffers|max_connections"))
 			.collect(Collectors.joining(", "));
 		Effect warn = new Effect.Suggest(
-				String.format(Locale.ROOT,
-						"%d connections can use %.1f GB of RAM, but PostgreSQL only has %.1f GB on each database host.",
-						sizes.connections(), needed / 1024.0, sizes.memory() / 1024.0)
-						+ (own.isEmpty() ? "" : " " + Messages.text("memory.own-cause", own)),
-				(plan.shape().addOns().pooled()
-						? "Give each database host %d GB of RAM, or allow fewer connections. Clients that connect "
-								+ "through the pooler don't count towards this limit."
-						: "Give each database host %d GB of RAM, or use a connection pooler to reduce connections.")
-					.formatted(enough) + (own.isEmpty() ? "" : " " + Messages.text("memory.own-change", own)));
+				Message
+					.of("memory.short", sizes.connections(), Decimal.of(needed / 1024.0, 1),
+							Decimal.of(sizes.memory() / 1024.0, 1))
+					.then(Message.of("memory.own-cause", own).when(!own.isEmpty())),
+				Message.of(plan.shape().addOns().pooled() ? "memory.change.pooled" : "memory.change", enough)
+					.then(Message.of("memory.own-change", own).when(!own.isEmpty())));
 		return Optional.of(new Finding("memory-for-connections", warn, Map.of(),
-				("Each connection is a process that uses about %d MB, in addition to shared buffers and sort "
-						+ "memory. If memory runs out, the kernel kills a process. PostgreSQL then closes every session"
-						+ " and runs crash recovery.")
-					.formatted(Sizes.CONNECTION),
-				List.of(SOURCE)));
+				Message.of("memory.because", Sizes.CONNECTION), List.of(SOURCE)));
 	}
 
 }

@@ -12,6 +12,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Advice;
+import dev.pghaadvisor.text.Message;
 
 /**
  * PostgreSQL's share of a database host, in MiB and cores. The formulas come from pgtune
@@ -27,7 +28,7 @@ import dev.pghaadvisor.rules.Advice;
  * @param memoryReason explanation of {@code memory}
  * @param overrides the settings that replace the calculated sizes
  */
-record Sizes(long memory, int cores, int connections, Work work, long walDisk, long wantedWal, String memoryReason,
+record Sizes(long memory, int cores, int connections, Work work, long walDisk, long wantedWal, Message memoryReason,
 		PostgresSettings overrides) {
 
 	/** PostgreSQL limits its process count to an 18-bit number (MAX_BACKENDS). */
@@ -61,8 +62,8 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 		int cores = host.cores();
 		boolean shared = shape.etcdOnDatabaseHosts();
 		long kept = shared ? Math.min(1024, all / 4) : 0;
-		String reason = shared ? "%d GB minus %d MB for etcd".formatted(all / 1024, kept)
-				: "%d GB".formatted(all / 1024);
+		Message reason = shared ? Message.of("setting.shared-buffers.beside-etcd", all / 1024, kept)
+				: Message.of("setting.shared-buffers", all / 1024);
 		Work work = advice.answers().get(Work.CHOICE);
 		return new Sizes(all - kept, shared ? Math.max(1, cores - 1) : cores, advice.settings().value(MAX_CONNECTIONS),
 				work, host.walDiskGb() * 1024L, wantedWal(advice.answers().get(WriteLoad.CHOICE), work), reason,

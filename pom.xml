@@ -29,6 +29,7 @@
 		<commons-compress.version>1.28.0</commons-compress.version>
 		<commons-csv.version>1.14.1</commons-csv.version>
 		<commons-io.version>2.20.0</commons-io.version>
+		<commons-net.version>3.13.0</commons-net.version>
 		<bucket4j.version>8.21.0</bucket4j.version>
 		<error-prone.version>2.54.0</error-prone.version>
 		<!-- H2 2.5.250 and 2.5.252 can lose synced commits in a crash, because the file's header names the previous
@@ -142,6 +143,11 @@
 			<groupId>commons-io</groupId>
 			<artifactId>commons-io</artifactId>
 			<version>${commons-io.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>commons-net</groupId>
+			<artifactId>commons-net</artifactId>
+			<version>${commons-net.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>commons-codec</groupId>

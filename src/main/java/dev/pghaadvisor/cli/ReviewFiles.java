@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -100,7 +101,7 @@ final class ReviewFiles {
 			// A diff of the first line needs the byte-order mark.
 			Upload upload = new Upload(piped ? "standard input" : path.toString(),
 					utf8.equals("\ufeff" + text) ? utf8 : text);
-			if (!upload.text().equals(utf8)) {
+			if (!Arrays.equals(upload.text().getBytes(StandardCharsets.UTF_8), bytes)) {
 				(utf8.contains("\0") ? this.utf16 : this.notUtf8).add(upload.name());
 			}
 			return upload;

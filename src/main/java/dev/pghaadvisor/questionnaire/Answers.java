@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.yaml.Nearest;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +73,7 @@ public final class Answers {
 		raw.forEach((id, option) -> {
 			if (errors.size() < MAX_ERRORS && !questionnaire.asks(id)) {
 				List<String> ids = questionnaire.questions().stream().map(Question::id).toList();
-				errors.add(new InputError(shown(id), "This question doesn't exist" + nearest(id, ids), ids));
+				errors.add(InputError.among(shown(id), withNearest(Message.of("input.no-question"), id, ids), ids));
 			}
 		});
 		List<Answer> all = new ArrayList<>();
@@ -84,8 +85,8 @@ public final class Answers {
 			else {
 				List<String> valid = new ArrayList<>(question.options().stream().map(Option::id).toList());
 				valid.add(Question.NOT_SURE);
-				errors.add(new InputError(question.id(),
-						"'" + shown(given) + "' isn't an option" + nearest(given, valid), valid));
+				errors.add(InputError.among(question.id(),
+						withNearest(Message.of("input.no-option", shown(given)), given, valid), valid));
 			}
 		}
 		if (!errors.isEmpty()) {
@@ -290,9 +291,9 @@ public final class Answers {
 		return List.of(options).contains(this.options.getOrDefault(question, ""));
 	}
 
-	private static String nearest(String typed, List<String> valid) {
+	private static Message withNearest(Message reason, String typed, List<String> valid) {
 		String nearest = Nearest.close(typed, valid);
-		return (nearest != null) ? ". The closest match is '" + nearest + "'" : "";
+		return (nearest != null) ? Message.of("input.closest", reason, nearest) : reason;
 	}
 
 	/**

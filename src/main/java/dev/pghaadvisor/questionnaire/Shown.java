@@ -2,7 +2,9 @@ package dev.pghaadvisor.questionnaire;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /** Escapes and shortens user input for error messages. */
@@ -10,47 +12,55 @@ public final class Shown {
 
 	private static final int LONGEST = 40;
 
+	private static final String SHORTENED = "input.shortened";
+
 	private static final Pattern VISIBLE = Pattern.compile("[ \\p{L}\\p{N}\\p{P}\\p{S}]");
 
 	private Shown() {
 	}
 
-	/**
-	 * Quotes up to 40 characters. Those that can't be seen are shown as their code point.
-	 */
-	public static String of(String text) {
-		StringBuilder shown = new StringBuilder("\"");
-		text.codePoints().limit(LONGEST).forEach((character) -> {
-			if (VISIBLE.matcher(Character.toString(character)).matches()) {
-				shown.appendCodePoint(character);
-			}
-			else {
-				shown.append(String.format("\\u%04x", character));
-			}
-		});
-		shown.append('"');
+	/** Quotes up to 40 characters. */
+	public static Message of(String text) {
 		int length = text.codePointCount(0, text.length());
-		if (length > LONGEST) {
-			shown.append("... (").append(length).append(" characters)");
-		}
-		return shown.toString();
+		return (length > LONGEST) ? Message.of(SHORTENED, visible(text), length)
+				: Message.of("input.quoted", visible(text));
+	}
+
+	/**
+	 * Returns whether a reason quotes only the start of a text, and states its length.
+	 */
+	public static boolean isShortenedIn(Message reason) {
+		return reason.arguments()
+			.stream()
+			.anyMatch((one) -> one instanceof Message shown && shown.key().equals(SHORTENED));
+	}
+
+	/**
+	 * The first 40 characters. Those that can't be seen are shown as their code point.
+	 */
+	public static String visible(String text) {
+		return text.codePoints()
+			.limit(LONGEST)
+			.mapToObj((character) -> VISIBLE.matcher(Character.toString(character)).matches()
+					? Character.toString(character) : String.format("\\u%04x", character))
+			.collect(Collectors.joining());
 	}
 
 	/** Describes the type of a JSON value. */
-	public static String kind(@Nullable Object given) {
+	public static Message kind(@Nullable Object given) {
 		if (given == null) {
-			return "null";
+			return Message.plain("null");
 		}
 		if (given instanceof String text) {
-			return "the text " + of(text);
+			return Message.of("input.kind.text", of(text));
 		}
 		if (given instanceof Number number) {
-			return "the number " + of(number.toString());
+			return Message.of("input.kind.number", of(number.toString()));
 		}
 		if (given instanceof Boolean) {
-			return "true or false";
+			return Message.of("input.kind.boolean");
 		}
-		return (given instanceof List<?>) ? "a list" : "an object";
+		return Message.of((given instanceof List<?>) ? "input.kind.list" : "input.kind.object");
 	}
 
 }

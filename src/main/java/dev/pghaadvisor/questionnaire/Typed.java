@@ -25,11 +25,6 @@ public final class Typed {
 	/** Interface names that the kernel and udev always write in lower case. */
 	private static final Pattern COMMON_INTERFACE = Pattern.compile("(?i)(eth|eno|ens|bond)[0-9]+");
 
-	/** German numeric keypads have a comma instead of a dot. */
-	private static final Pattern COMMAS = Pattern.compile("[0-9]{1,3}(,[0-9]{1,3}){3}(/[0-9]{1,2})?");
-
-	private static final Pattern NETMASK = Pattern.compile("([0-9.]+)/([0-9]{1,3}(?:[.][0-9]{1,3}){3})");
-
 	private Typed() {
 	}
 
@@ -43,24 +38,6 @@ public final class Typed {
 		Matcher printed = INTERFACE.matcher(text);
 		String name = printed.matches() ? printed.group(1) : text;
 		return COMMON_INTERFACE.matcher(name).matches() ? name.toLowerCase(Locale.ROOT) : name;
-	}
-
-	/** Normalises an address or subnet to dotted notation with a prefix length. */
-	public static String network(String text) {
-		String network = (COMMAS.matcher(text).matches() ? text.replace(',', '.') : text).replace(" /", "/")
-			.replace("/ ", "/");
-		Matcher mask = NETMASK.matcher(network);
-		return (mask.matches() && prefix(mask.group(2)) >= 0) ? mask.group(1) + "/" + prefix(mask.group(2)) : network;
-	}
-
-	/** Prefix length of a netmask, or -1 if the mask is invalid. */
-	private static int prefix(String mask) {
-		long bits = 0;
-		for (String part : mask.split("[.]")) {
-			bits = bits << 8 | Integer.parseInt(part);
-		}
-		int prefix = Long.bitCount(bits);
-		return (bits == (0xffffffffL << (32 - prefix) & 0xffffffffL)) ? prefix : -1;
 	}
 
 	/**

@@ -1,6 +1,6 @@
 /** Defines the questions, options and defaults, and validates answers. */
 @NullMarked
-@ApplicationModule(allowedDependencies = "yaml")
+@ApplicationModule(allowedDependencies = { "text", "yaml" })
 package dev.pghaadvisor.questionnaire;
 
 import org.jspecify.annotations.NullMarked;

@@ -10,7 +10,8 @@ import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Named;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.yaml.FileText;
 import dev.pghaadvisor.yaml.YamlReader;
 import tools.jackson.databind.JsonNode;
@@ -49,9 +50,9 @@ public final class AnswersYaml {
 	public static AnswersYaml read(String name, byte[] bytes, String pointer) {
 		AnswersYaml file = new AnswersYaml(name, bytes, pointer);
 		file.readParts();
-		if (!file.yaml.problems().isEmpty()) {
-			throw new IllegalArgumentException(Printable.seen(file.yaml.problems().get(0)));
-		}
+		file.yaml.firstProblem().ifPresent((problem) -> {
+			throw new InvalidInputException(Printable.seen(problem));
+		});
 		return file;
 	}
 
@@ -86,21 +87,20 @@ public final class AnswersYaml {
 				case "inventory" -> fields(part).forEach(this::readField);
 				case "files" -> Named.find(BundleKind.class, text(part).strip().toLowerCase(Locale.ROOT))
 					.ifPresentOrElse((kind) -> this.files = kind,
-							() -> this.yaml.problem(part, Messages.text("change.unknown-files")));
+							() -> this.yaml.problem(part, Message.of("change.unknown-files")));
 				case RequestVersion.KEY -> checkVersion(part);
 				case "rulesVersion" -> text(part);
-				default -> this.yaml.problem(part,
-						"Unknown key '" + Printable.of(name) + "': use answers, inventory and rulesVersion");
+				default -> this.yaml.problem(part, Message.of("yaml.unknown-key", Printable.of(name)));
 			}
 		});
 		if (!parts.containsKey("answers")) {
-			this.yaml.problem(this.root, "'answers:' is missing");
+			this.yaml.problem(this.root, Message.of("yaml.no-answers"));
 		}
 	}
 
 	private void checkVersion(JsonNode version) {
 		if (!RequestVersion.isValid(text(version))) {
-			this.yaml.problem(version, Messages.text("version.unknown"));
+			this.yaml.problem(version, Message.of("version.unknown"));
 		}
 	}
 
@@ -142,7 +142,7 @@ public final class AnswersYaml {
 	/** A heading with nothing below it, such as "inventory:", counts as empty. */
 	private Map<String, JsonNode> fields(JsonNode node) {
 		if (!node.isObject() && !node.isNull()) {
-			this.yaml.problem(node, "Key-value pairs are required here");
+			this.yaml.problem(node, Message.of("yaml.needs-pairs"));
 		}
 		Map<String, JsonNode> fields = new LinkedHashMap<>();
 		node.properties().forEach((field) -> fields.put(field.getKey(), field.getValue()));
@@ -151,7 +151,7 @@ public final class AnswersYaml {
 
 	private String text(JsonNode node) {
 		if (node.isContainer()) {
-			this.yaml.problem(node, "A single value is required here");
+			this.yaml.problem(node, Message.of("yaml.needs-value"));
 		}
 		return node.asString("");
 	}

@@ -27,7 +27,7 @@ import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.rules.Design;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Reads a request as a change to a running cluster, which keeps its layout, its answers
@@ -53,7 +53,7 @@ public final class Continuation {
 		if (design.equals(Design.SIMPLE.id()) && running.shape().design() == Design.FULL
 				&& Objects.equals(inventory.get(Built.SIZE), recorded.get(Built.SIZE))) {
 			throw new InvalidInventoryException(List
-				.of(new InputError(Built.DESIGN, Messages.text("change.stays-full"), List.of(Design.FULL.id()))));
+				.of(InputError.among(Built.DESIGN, Message.of("change.stays-full"), List.of(Design.FULL.id()))));
 		}
 		if (design.equals(Design.SIMPLE.id()) && running.shape().design() == Design.SIMPLE
 				&& inventory.containsKey(InventoryFields.FORMER_DESIGN.id())

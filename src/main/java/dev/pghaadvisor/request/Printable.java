@@ -2,6 +2,9 @@ package dev.pghaadvisor.request;
 
 import java.util.regex.Pattern;
 
+import dev.pghaadvisor.text.Message;
+import dev.pghaadvisor.text.MessageArguments;
+
 /** Shortens user input to one line, so that it can be quoted in a response. */
 public final class Printable {
 
@@ -24,6 +27,11 @@ public final class Printable {
 	/** Removes unprintable characters without shortening the text. */
 	public static String seen(String typed) {
 		return UNSEEN.matcher(typed).replaceAll("");
+	}
+
+	/** Cleans the typed text in a message. */
+	public static Message seen(Message message) {
+		return MessageArguments.replace(message, (one) -> (one instanceof String typed) ? seen(typed) : one);
 	}
 
 }

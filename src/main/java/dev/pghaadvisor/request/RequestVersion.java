@@ -3,6 +3,7 @@ package dev.pghaadvisor.request;
 import java.util.List;
 
 import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /** A request can state the version 2, which changes nothing. */
@@ -11,13 +12,15 @@ public final class RequestVersion {
 	/** The name of the field and of the URL parameter. */
 	public static final String KEY = "version";
 
-	public static final InputError UNKNOWN = new InputError(KEY, "This version doesn't exist", List.of("2"));
+	private static final String ONLY = "2";
+
+	public static final InputError UNKNOWN = InputError.among(KEY, Message.of("input.no-version"), List.of(ONLY));
 
 	private RequestVersion() {
 	}
 
 	public static boolean isValid(@Nullable String typed) {
-		return typed == null || UNKNOWN.valid().contains(typed.strip());
+		return typed == null || ONLY.equals(typed.strip());
 	}
 
 }

@@ -1,13 +1,13 @@
 package dev.pghaadvisor.yaml;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
-import org.yaml.snakeyaml.reader.UnicodeReader;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.input.BOMInputStream;
 
 /** Decodes a YAML file that an editor, shell or chat app might have altered. */
 public final class FileText {
@@ -22,9 +22,8 @@ public final class FileText {
 	}
 
 	/**
-	 * Decodes UTF-8, UTF-16 or Windows-1252. Removes a byte-order mark and Markdown code
-	 * fences, and normalises spaces. Tabs in indentation are kept because their width is
-	 * unknown. All other tabs are replaced.
+	 * Decodes a file, removes Markdown code fences, and normalises spaces. Tabs in
+	 * indentation are kept because their width is unknown. All other tabs are replaced.
 	 */
 	public static String of(byte[] bytes) {
 		StringBuilder text = new StringBuilder(FENCE.matcher(decoded(bytes)).replaceAll("").replace('\u00a0', ' '));
@@ -44,20 +43,19 @@ public final class FileText {
 		return decoded(bytes).indexOf('\0') < 0;
 	}
 
-	/** Decodes UTF-8, UTF-16 or Windows-1252, and changes nothing else. */
+	/**
+	 * Decodes UTF-8, unless a byte-order mark says UTF-16. Invalid bytes, such as a
+	 * Windows-1252 umlaut in a comment, become replacement characters.
+	 */
 	public static String decoded(byte[] bytes) {
-		// YAML starts with an ASCII character, which has one zero byte in UTF-16.
-		if (bytes.length > 1 && (bytes[0] == 0) != (bytes[1] == 0)) {
-			return new String(bytes, (bytes[0] == 0) ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE);
-		}
-		StringWriter text = new StringWriter();
-		try (UnicodeReader reader = new UnicodeReader(new ByteArrayInputStream(bytes))) {
-			reader.transferTo(text);
-			return text.toString();
+		try (BOMInputStream in = BOMInputStream.builder()
+			.setByteArray(bytes)
+			.setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+			.get()) {
+			return IOUtils.toString(in, Objects.requireNonNullElse(in.getBOMCharsetName(), "UTF-8"));
 		}
 		catch (IOException ex) {
-			// All values are ASCII, so guessing the wrong encoding affects only comments.
-			return new String(bytes, Charset.forName("windows-1252"));
+			throw new UncheckedIOException(ex);
 		}
 	}
 

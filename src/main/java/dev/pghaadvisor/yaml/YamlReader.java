@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -61,7 +64,7 @@ public final class YamlReader {
 
 	private final Map<JsonNode, String> places = new IdentityHashMap<>();
 
-	private final List<String> problems = new ArrayList<>();
+	private final List<Message> problems = new ArrayList<>();
 
 	/**
 	 * Reads a file. If the file is invalid, records the problem and returns a missing
@@ -71,8 +74,8 @@ public final class YamlReader {
 		try {
 			return parse(file, text);
 		}
-		catch (RefusedException ex) {
-			this.problems.add(ex.getMessage());
+		catch (InvalidInputException ex) {
+			this.problems.add(InvalidInputException.reasonOf(ex));
 		}
 		catch (JacksonException ex) {
 			// The last unindented line describes the error.
@@ -80,28 +83,27 @@ public final class YamlReader {
 				.lines()
 				.filter((line) -> !line.startsWith(" "))
 				.reduce("unreadable", (before, last) -> last);
-			this.problems.add(place(file, ex.getLocation()) + "Not YAML: " + why);
+			this.problems.add(at(place(file, ex.getLocation()), Message.of("yaml.syntax", why)));
 		}
 		return MissingNode.getInstance();
 	}
 
 	private JsonNode parse(String file, String text) {
 		if (text.length() > LONGEST) {
-			throw new RefusedException(file + ": The file is longer than " + LONGEST + " characters");
+			throw refused(file + ": ", Message.of("yaml.too-long", LONGEST));
 		}
 		Matcher tab = TAB.matcher(text);
 		if (tab.find()) {
 			long line = text.substring(0, tab.start()).lines().count() + 1;
-			throw new RefusedException(file + ":" + line + ":" + (tab.group(1).length() + 1)
-					+ ": Tabs aren't allowed: indent with spaces");
+			throw refused(file + ":" + line + ":" + (tab.group(1).length() + 1) + ": ", Message.of("yaml.tabs"));
 		}
 		try (JsonParser parser = YAML.createParser(text)) {
 			if (parser.nextToken() == null) {
-				throw new RefusedException(file + ": The file is empty");
+				throw refused(file + ": ", Message.of("yaml.empty"));
 			}
 			JsonNode root = node(file, (YAMLParser) parser, 1);
 			if (parser.nextToken() != null) {
-				throw refused(file, parser, "Only one YAML document is allowed per file");
+				throw refused(file, parser, Message.of("yaml.documents"));
 			}
 			return root;
 		}
@@ -109,16 +111,16 @@ public final class YamlReader {
 
 	private JsonNode node(String file, YAMLParser parser, int depth) {
 		if (depth > DEEPEST) {
-			throw refused(file, parser, "Nested deeper than " + DEEPEST + " levels");
+			throw refused(file, parser, Message.of("yaml.too-deep", DEEPEST));
 		}
 		if (parser.isCurrentAlias()) {
-			throw refused(file, parser, "Aliases aren't allowed: repeat the value");
+			throw refused(file, parser, Message.of("yaml.alias"));
 		}
 		if (parser.getObjectId() != null) {
-			throw refused(file, parser, "Anchors aren't allowed: repeat the value");
+			throw refused(file, parser, Message.of("yaml.anchor"));
 		}
 		if (parser.getTypeId() != null) {
-			throw refused(file, parser, "Tags aren't allowed: use plain values");
+			throw refused(file, parser, Message.of("yaml.tag"));
 		}
 		String place = place(file, parser.currentTokenLocation());
 		JsonNode node;
@@ -127,7 +129,7 @@ public final class YamlReader {
 			while (parser.nextToken() != JsonToken.END_OBJECT) {
 				String key = parser.currentName();
 				if (object.has(key)) {
-					throw refused(file, parser, "The key '" + key + "' is used twice");
+					throw refused(file, parser, Message.of("yaml.key-twice", key));
 				}
 				parser.nextToken();
 				object.set(key, node(file, parser, depth + 1));
@@ -152,8 +154,16 @@ public final class YamlReader {
 		return node;
 	}
 
-	private static RefusedException refused(String file, JsonParser parser, String message) {
-		return new RefusedException(place(file, parser.currentTokenLocation()) + message);
+	private static InvalidInputException refused(String file, JsonParser parser, Message problem) {
+		return refused(place(file, parser.currentTokenLocation()), problem);
+	}
+
+	private static InvalidInputException refused(String place, Message problem) {
+		return new InvalidInputException(at(place, problem));
+	}
+
+	private static Message at(String place, Object problem) {
+		return Message.joined("", List.of(place, problem));
 	}
 
 	private static String place(String file, @Nullable TokenStreamLocation location) {
@@ -166,9 +176,13 @@ public final class YamlReader {
 		problem(entry, entry, message);
 	}
 
-	private void problem(JsonNode entry, JsonNode wrong, String message) {
+	public void problem(JsonNode entry, Message message) {
+		problem(entry, entry, message);
+	}
+
+	private void problem(JsonNode entry, JsonNode wrong, Object message) {
 		String id = entry.path("id").asString(entry.path("setting").asString(""));
-		this.problems.add(this.places.getOrDefault(wrong, "") + (id.isEmpty() ? "" : "'" + id + "': ") + message);
+		this.problems.add(at(this.places.getOrDefault(wrong, "") + (id.isEmpty() ? "" : "'" + id + "': "), message));
 	}
 
 	/**
@@ -255,17 +269,12 @@ public final class YamlReader {
 
 	/** All problems found in the files so far. */
 	public List<String> problems() {
-		return List.copyOf(this.problems);
+		return this.problems.stream().map(Message::english).toList();
 	}
 
-	private static final class RefusedException extends IllegalArgumentException {
-
-		private static final long serialVersionUID = 1L;
-
-		RefusedException(String message) {
-			super(message);
-		}
-
+	/** The first problem, for a page to show. */
+	public Optional<Message> firstProblem() {
+		return this.problems.stream().findFirst();
 	}
 
 }

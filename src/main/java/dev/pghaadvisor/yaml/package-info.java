@@ -1,6 +1,6 @@
 /** Reads YAML and reports every error with its line and column. */
 @NullMarked
-@ApplicationModule(allowedDependencies = {})
+@ApplicationModule(allowedDependencies = "text")
 package dev.pghaadvisor.yaml;
 
 import org.jspecify.annotations.NullMarked;

@@ -44,7 +44,7 @@ class ValuesTests {
 	@MethodSource("readers")
 	void rejectsHostileTextWithoutEchoingItVerbatim(Function<String, Object> reader) {
 		for (String text : HOSTILE) {
-			assertThatIllegalArgumentException().as(Shown.of(text))
+			assertThatIllegalArgumentException().as(Shown.visible(text))
 				.isThrownBy(() -> reader.apply(text))
 				.satisfies((ex) -> assertThat(ex.getMessage()).hasSizeLessThan(200)
 					.doesNotContainPattern("[\\p{C}\\p{Zl}\\p{Zp}]"));

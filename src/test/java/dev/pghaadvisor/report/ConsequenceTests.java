@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 /** Tests for {@link Consequence}. */
 class ConsequenceTests {
@@ -41,10 +42,11 @@ class ConsequenceTests {
 
 	@Test
 	void quotesTheChangedAnswersButNotThoseThatFollow() {
-		assertThat(between("hosts=five", "criticality=lab").orElseThrow().answers()).containsExactly(
-				new Consequence.ChangedAnswer("How critical is the database?", "Business application", "Lab or test"));
+		assertThat(between("hosts=five", "criticality=lab").orElseThrow().answers())
+			.extracting((one) -> tuple(one.question().english(), one.before().english(), one.after().english()))
+			.containsExactly(tuple("How critical is the database?", "Business application", "Lab or test"));
 		assertThat(between("criticality=business", "rpo=not-sure storage=nvme").orElseThrow().answers())
-			.extracting(Consequence.ChangedAnswer::after)
+			.extracting((one) -> one.after().english())
 			.containsExactly("Not sure", "NVMe");
 	}
 

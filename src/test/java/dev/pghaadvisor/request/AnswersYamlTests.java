@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -34,8 +35,6 @@ class AnswersYamlTests {
 	static Stream<Arguments> variants() {
 		return Stream.of(argumentSet("UTF-8", FILE.getBytes(StandardCharsets.UTF_8)),
 				argumentSet("UTF-8 with a byte-order mark", ("\ufeff" + FILE).getBytes(StandardCharsets.UTF_8)),
-				argumentSet("UTF-16LE", FILE.getBytes(StandardCharsets.UTF_16LE)),
-				argumentSet("UTF-16BE", FILE.getBytes(StandardCharsets.UTF_16BE)),
 				argumentSet("UTF-16LE with a byte-order mark", ("\ufeff" + FILE).getBytes(StandardCharsets.UTF_16LE)),
 				argumentSet("UTF-16BE with a byte-order mark", ("\ufeff" + FILE).getBytes(StandardCharsets.UTF_16BE)),
 				argumentSet("Windows-1252", FILE.getBytes(Charset.forName("windows-1252"))),
@@ -53,6 +52,13 @@ class AnswersYamlTests {
 		assertThat(saved.inventory()).containsEntry("cluster", "shop")
 			.containsEntry("databaseMemoryGb", "32")
 			.containsEntry("hosts", List.of(Map.of("name", "db1", "address", "10.8.0.11")));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "UTF-16LE", "UTF-16BE" })
+	void refusesUtf16WithoutAByteOrderMark(Charset charset) {
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> AnswersYaml.read(AnswersYaml.NAME, FILE.getBytes(charset)));
 	}
 
 	@Test

@@ -9,7 +9,7 @@ import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Shown;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Validates the add-on fields against the rest of the inventory.
@@ -25,18 +25,17 @@ record AddOnChecks(Shape shape, Inventory inventory, boolean running, List<Input
 	void check() {
 		if (!this.inventory.isExample()) {
 			if (this.shape.extraBackupHost()) {
-				rejectExample(InventoryFields.BACKUP_HOST_ADDRESS, Messages.text("backups.elsewhere"));
+				rejectExample(InventoryFields.BACKUP_HOST_ADDRESS, Message.of("backups.elsewhere"));
 			}
-			rejectExample(InventoryFields.S3_ENDPOINT, "your storage endpoint");
-			rejectExample(InventoryFields.S3_BUCKET, "your bucket name");
-			rejectExample(InventoryFields.MONITORING_CIDRS,
-					"the subnet of your Prometheus server, or change your answer on monitoring");
+			rejectExample(InventoryFields.S3_ENDPOINT, Message.of("valid.own-endpoint"));
+			rejectExample(InventoryFields.S3_BUCKET, Message.of("valid.own-bucket"));
+			rejectExample(InventoryFields.MONITORING_CIDRS, Message.of("valid.prometheus-subnet"));
 		}
 		this.inventory.find(InventoryFields.S3_ENDPOINT).ifPresent(this::checkRegion);
 		this.inventory.find(InventoryFields.S3_BUCKET).ifPresent(this::checkBucket);
 		this.inventory.backupHost().filter((host) -> this.shape.extraBackupHost()).ifPresent(this::checkSeparate);
 		if (this.shape.addOns().backedUp() && this.inventory.cluster().value().equals("global")) {
-			refuse(InventoryFields.CLUSTER, "pgBackRest reserves the name global", "another name");
+			refuse(InventoryFields.CLUSTER, Message.of("field.cluster.global"), Message.of("valid.other-name"));
 		}
 		this.inventory.find(InventoryFields.PRELOAD_LIBRARIES)
 			.ifPresent((libraries) -> libraries.forEach(this::checkLibrary));
@@ -52,58 +51,58 @@ record AddOnChecks(Shape shape, Inventory inventory, boolean running, List<Input
 		String fitting = wanted.forMajor(this.shape.platform().postgresql());
 		if (!fitting.equals(wanted.name())) {
 			refuse(InventoryFields.EXTENSION_PACKAGES,
-					"The package for " + Shown.of(wanted.name()) + " is for another PostgreSQL version", fitting);
+					Message.of("field.packages.other-version", Shown.of(wanted.name())), Message.plain(fitting));
 		}
 		else if (wanted.name().equals("pgvector") && this.shape.platform().equals(Platform.DEBIAN_12)) {
-			refuse(InventoryFields.EXTENSION_PACKAGES, Messages.text("field.packages.debian-12"),
-					Messages.text("field.packages.debian-12.enter"));
+			refuse(InventoryFields.EXTENSION_PACKAGES, Message.of("field.packages.debian-12"),
+					Message.of("field.packages.debian-12.enter"));
 		}
 	}
 
 	private void checkLibrary(Library library) {
 		Platform platform = this.shape.platform();
-		String name = Shown.of(library.name());
+		Message name = Shown.of(library.name());
 		// Earlier releases accepted any library, and left its installation to the user.
 		boolean installed = this.running && library.suggestion(platform.postgresql()).isEmpty();
 		if (!library.isKnown() && !installed) {
-			refuse(InventoryFields.PRELOAD_LIBRARIES, "No package is known for the library " + name,
+			refuse(InventoryFields.PRELOAD_LIBRARIES, Message.of("field.libraries.unknown", name),
 					library.suggestion(platform.postgresql())
-						.orElse("the library with its package, as library=package"));
+						.map(Message::plain)
+						.orElse(Message.of("valid.library-with-package")));
 		}
 		else if (library.isForOtherThan(platform.postgresql())) {
-			refuse(InventoryFields.PRELOAD_LIBRARIES, "The package for " + name + " is for another PostgreSQL version",
-					library.forMajor(platform.postgresql()));
+			refuse(InventoryFields.PRELOAD_LIBRARIES, Message.of("field.packages.other-version", name),
+					Message.plain(library.forMajor(platform.postgresql())));
 		}
 		else if (library.isApacheTimescale() && platform.equals(Platform.DEBIAN_12)) {
-			refuse(InventoryFields.PRELOAD_LIBRARIES,
-					"Debian 12 has no TimescaleDB package, so choose PGDG packages or another source",
-					"timescaledb=timescaledb-2-postgresql-" + platform.postgresql());
+			refuse(InventoryFields.PRELOAD_LIBRARIES, Message.of("field.libraries.no-timescale"),
+					Message.plain("timescaledb=timescaledb-2-postgresql-" + platform.postgresql()));
 		}
 	}
 
-	private void rejectExample(InventoryField<?> field, String valid) {
+	private void rejectExample(InventoryField<?> field, Message valid) {
 		Object value = this.inventory.values().get(field);
 		if (value != null && value.equals(Inventory.example(this.shape).get(field))) {
-			refuse(field, "This value is missing or is still set to the example", valid);
+			refuse(field, Message.of("input.still-example"), valid);
 		}
 	}
 
 	private void checkSeparate(HostEntry backup) {
-		String shared = "The backup host must be outside the cluster, or one failure could destroy both data and backups";
+		Message shared = Message.of("backups.inside-cluster");
 		for (HostEntry host : this.inventory.hosts()) {
 			if (host.name().equals(backup.name())) {
-				refuse(InventoryFields.BACKUP_HOST_NAME, shared, "a unique name");
+				refuse(InventoryFields.BACKUP_HOST_NAME, shared, Message.of("valid.unique-name"));
 			}
 			if (host.address().equals(backup.address())) {
-				refuse(InventoryFields.BACKUP_HOST_ADDRESS, shared, "the address of another machine");
+				refuse(InventoryFields.BACKUP_HOST_ADDRESS, shared, Message.of("valid.other-machine"));
 			}
 			else if (ssh(host).equalsIgnoreCase(ssh(backup))) {
-				refuse(InventoryFields.BACKUP_HOST_SSH, shared, "the address of another machine");
+				refuse(InventoryFields.BACKUP_HOST_SSH, shared, Message.of("valid.other-machine"));
 			}
 		}
 		if (this.shape.entry() == ClientAccess.KEEPALIVED && backup.address().equals(this.inventory.vip().address())) {
-			refuse(InventoryFields.BACKUP_HOST_ADDRESS, "This address is already used as the virtual IP",
-					"this host's own address");
+			refuse(InventoryFields.BACKUP_HOST_ADDRESS, Message.of("input.used-as-vip"),
+					Message.of("valid.own-address"));
 		}
 	}
 
@@ -111,20 +110,19 @@ record AddOnChecks(Shape shape, Inventory inventory, boolean running, List<Input
 		S3.Region region = endpoint.region();
 		if (endpoint.host().endsWith(region + ".amazonaws.com")
 				&& !region.equals(this.inventory.get(InventoryFields.S3_REGION))) {
-			refuse(InventoryFields.S3_REGION, "The endpoint is in a different region", region.value());
+			refuse(InventoryFields.S3_REGION, Message.of("s3.other-region"), Message.plain(region.value()));
 		}
 	}
 
 	private void checkBucket(S3.Bucket bucket) {
 		this.inventory.find(InventoryFields.S3_ENDPOINT)
 			.flatMap((endpoint) -> endpoint.without(bucket))
-			.ifPresent((endpoint) -> refuse(InventoryFields.S3_ENDPOINT, "The endpoint includes a bucket name",
-					endpoint.toString()));
+			.ifPresent((endpoint) -> refuse(InventoryFields.S3_ENDPOINT, Message.of("s3.bucket-in-endpoint"),
+					Message.plain(endpoint.toString())));
 		// pgBackRest rejects dots before 2.58, even with path-style URLs. PGDG is newer.
 		Platform platform = this.shape.platform();
 		if (bucket.value().contains(".") && !platform.pgdg() && !platform.has("pgbackrest", "2.58")) {
-			refuse(InventoryFields.S3_BUCKET, "This platform's pgBackRest can't use a bucket name with dots",
-					"a bucket name without dots");
+			refuse(InventoryFields.S3_BUCKET, Message.of("s3.dots"), Message.of("valid.bucket-without-dots"));
 		}
 	}
 
@@ -134,13 +132,13 @@ record AddOnChecks(Shape shape, Inventory inventory, boolean running, List<Input
 
 	private void rejectConsoleUrl(InventoryField<?> field, Collection<String> databases) {
 		if (databases.contains(CONSOLE)) {
-			refuse(field, "PgBouncer reserves the database name pgbouncer", "another name");
+			refuse(field, Message.of("field.database.pgbouncer"), Message.of("valid.other-name"));
 		}
 	}
 
-	private void refuse(InventoryField<?> field, String message, String valid) {
+	private void refuse(InventoryField<?> field, Message reason, Message valid) {
 		if (this.errors.stream().noneMatch((error) -> error.field().startsWith(field.id()))) {
-			this.errors.add(new InputError(field.id(), message, List.of(valid)));
+			this.errors.add(new InputError(field.id(), reason, List.of(valid)));
 		}
 	}
 

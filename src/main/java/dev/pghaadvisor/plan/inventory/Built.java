@@ -16,6 +16,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.yaml.PlainText;
 
 /**
@@ -80,8 +81,8 @@ public record Built(Nodes nodes, ClientAccess entry) {
 			throw new InvalidInventoryException(errors);
 		}
 		if (size.get().single() != (entry.get() == ClientAccess.DIRECT)) {
-			throw new InvalidInventoryException(List.of(new InputError(ENTRY, "This entry doesn't suit the size",
-					List.of("direct for simple-1, and another entry for every other size"))));
+			throw new InvalidInventoryException(List
+				.of(new InputError(ENTRY, Message.of("input.entry-unfit"), List.of(Message.of("valid.entry")))));
 		}
 		return new Built(size.get(), entry.get());
 	}
@@ -91,7 +92,7 @@ public record Built(Nodes nodes, ClientAccess entry) {
 		Optional<T> value = (inventory.get(field) instanceof String text)
 				? parse.apply(PlainText.of(text).toLowerCase(Locale.ROOT)) : Optional.empty();
 		if (value.isEmpty()) {
-			errors.add(new InputError(field, "This " + field + " doesn't exist",
+			errors.add(InputError.among(field, Message.of(field.equals(SIZE) ? "input.no-size" : "input.no-entry"),
 					Arrays.stream(type.getEnumConstants()).map(Named::id).toList()));
 		}
 		return value;

@@ -3,6 +3,8 @@ package dev.pghaadvisor.plan.inventory;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /**
  * The cluster's name, used for Patroni's scope, etcd's cluster token and the bundle's
@@ -14,8 +16,7 @@ import dev.pghaadvisor.questionnaire.Shown;
  */
 public record ClusterName(String value) {
 
-	static final String VALID = "up to 40 letters, digits, hyphens, underscores or dots, starting and ending with a letter or"
-			+ " digit, such as main";
+	static final Message VALID = Message.of("valid.cluster");
 
 	private static final Pattern PATTERN = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,38}[A-Za-z0-9])?");
 
@@ -24,11 +25,10 @@ public record ClusterName(String value) {
 	 */
 	public ClusterName {
 		if (!PATTERN.matcher(value).matches()) {
-			throw new IllegalArgumentException(Shown.of(value) + " is not a valid cluster name");
+			throw new InvalidInputException(Message.of("invalid.cluster", Shown.of(value)));
 		}
 		if (value.equals("default")) {
-			throw new IllegalArgumentException(
-					Shown.of(value) + " is already used by Debian's default etcd cluster in /var/lib/etcd/default");
+			throw new InvalidInputException(Message.of("field.cluster.default", Shown.of(value)));
 		}
 	}
 

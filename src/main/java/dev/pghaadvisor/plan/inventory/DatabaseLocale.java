@@ -6,7 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.questionnaire.Shown;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /** The locale that initdb gets. The encoding is always UTF-8. */
 public record DatabaseLocale(String name) {
@@ -24,7 +25,7 @@ public record DatabaseLocale(String name) {
 			name = parts.group(1).toLowerCase(Locale.ROOT) + "_" + parts.group(2).toUpperCase(Locale.ROOT) + ".UTF-8";
 		}
 		else {
-			throw new IllegalArgumentException(Messages.text("field.locale.unknown", Shown.of(name)));
+			throw new InvalidInputException(Message.of("field.locale.unknown", Shown.of(name)));
 		}
 	}
 

@@ -10,6 +10,8 @@ import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Typed;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /**
  * An additional PostgreSQL role. Each additional database is owned by one of these roles.
@@ -24,8 +26,7 @@ public record DatabaseRole(SqlName name, List<Grant> grants, boolean maintenance
 		List<Cidr> networks) {
 
 	/** Describes the format that {@link #parse} reads. */
-	static final String VALID = "a role name, its databases (add =write or =owner for more than read access) "
-			+ "and optional subnets, such as analyst app billing=write 192.0.2.0/25";
+	static final Message VALID = Message.of("valid.role");
 
 	/** Some applications connect to this database to list the other databases. */
 	private static final String MAINTENANCE = "postgres";
@@ -41,13 +42,13 @@ public record DatabaseRole(SqlName name, List<Grant> grants, boolean maintenance
 	 */
 	public DatabaseRole {
 		if (grants.isEmpty() && !maintenance) {
-			throw new IllegalArgumentException(Shown.of(name.value()) + " has no database");
+			throw new InvalidInputException(Message.of("field.roles.no-database", Shown.of(name.value())));
 		}
 		List<SqlName> seen = new ArrayList<>();
 		for (Grant grant : grants) {
 			if (seen.contains(grant.database())) {
-				throw new IllegalArgumentException(
-						Shown.of(grant.database().value()) + " is listed twice for " + Shown.of(name.value()));
+				throw new InvalidInputException(Message.of("field.roles.database-twice",
+						Shown.of(grant.database().value()), Shown.of(name.value())));
 			}
 			seen.add(grant.database());
 		}
@@ -72,8 +73,8 @@ public record DatabaseRole(SqlName name, List<Grant> grants, boolean maintenance
 		 */
 		public Grant {
 			if (right != Right.OWNER && database.value().length() > LONGEST) {
-				throw new IllegalArgumentException(Shown.of(database.value())
-						+ " is too long for a database with additional roles. The limit is " + LONGEST + " characters");
+				throw new InvalidInputException(
+						Message.of("field.roles.long-database", Shown.of(database.value()), LONGEST));
 			}
 		}
 
@@ -82,8 +83,8 @@ public record DatabaseRole(SqlName name, List<Grant> grants, boolean maintenance
 			SqlName database = new SqlName(parts[0]);
 			return new Grant(database, (parts.length == 1) ? Right.READ : Named
 				.find(Right.class, parts[1].toLowerCase(Locale.ROOT))
-				.orElseThrow(() -> new IllegalArgumentException(
-						Shown.of(parts[1]) + " isn't a valid privilege. The privileges are read, write and owner")));
+				.orElseThrow(
+						() -> new InvalidInputException(Message.of("field.roles.no-privilege", Shown.of(parts[1])))));
 		}
 
 		@Override
@@ -107,7 +108,7 @@ public record DatabaseRole(SqlName name, List<Grant> grants, boolean maintenance
 	static DatabaseRole parse(String line) {
 		List<String> words = Typed.list(line.replace(" =", "=").replace("= ", "="));
 		if (words.isEmpty() || words.size() > MAX_WORDS) {
-			throw new IllegalArgumentException("Each role's line must have 2 to " + MAX_WORDS + " words");
+			throw new InvalidInputException(Message.of("field.roles.words", MAX_WORDS));
 		}
 		SqlName name = new SqlName(words.get(0));
 		List<Grant> grants = new ArrayList<>();

@@ -12,7 +12,8 @@ import dev.pghaadvisor.plan.inventory.DatabaseRole.Grant;
 import dev.pghaadvisor.plan.inventory.DatabaseRole.Right;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Shown;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /** Reads additional roles, one per line, and checks them against each other. */
@@ -56,15 +57,14 @@ final class DatabaseRolesReader {
 	List<DatabaseRole> read(@Nullable Object given) {
 		if (!(((given instanceof String text) ? text.lines().toList() : given) instanceof List<?> lines)
 				|| lines.size() > MAX_LINES) {
-			this.errors
-				.add(new InputError(FIELD, "The database roles must be a list of at most " + MAX_LINES + " lines",
-						List.of((given instanceof List<?> || given instanceof String) ? "up to " + MAX_LINES + " lines"
-								: DatabaseRole.VALID)));
+			this.errors.add(new InputError(FIELD, Message.of("field.roles.length", MAX_LINES),
+					List.of((given instanceof List<?> || given instanceof String) ? Message.of("valid.lines", MAX_LINES)
+							: DatabaseRole.VALID)));
 			return List.of();
 		}
 		for (int index = 0; index < lines.size(); index++) {
 			if (!(lines.get(index) instanceof String line)) {
-				refuse(index, "The value must be text", DatabaseRole.VALID);
+				refuse(index, Message.of("input.needs-text"), DatabaseRole.VALID);
 			}
 			else if (!line.isBlank()) {
 				read(index, line);
@@ -80,7 +80,7 @@ final class DatabaseRolesReader {
 			this.roles.put(index, DatabaseRole.parse(line));
 		}
 		catch (IllegalArgumentException ex) {
-			refuse(index, String.valueOf(ex.getMessage()), DatabaseRole.VALID);
+			refuse(index, InvalidInputException.reasonOf(ex), DatabaseRole.VALID);
 		}
 	}
 
@@ -94,13 +94,12 @@ final class DatabaseRolesReader {
 			boolean addsRights = role.name().equals(this.applicationUser) && role.grants().isEmpty()
 					&& role.networks().isEmpty();
 			if (this.knowsUser && !addsRights && role.name().value().equalsIgnoreCase(this.applicationUser.value())) {
-				refuse(index,
-						Shown.of(role.name().value()) + " is the application user, which owns "
-								+ Shown.of(this.database.value()) + " and can't use other databases",
-						Messages.text("field.roles.application"));
+				refuse(index, Message.of("field.roles.is-application", Shown.of(role.name().value()),
+						Shown.of(this.database.value())), Message.of("field.roles.application"));
 			}
 			else if (!taken.add(role.name().value().toLowerCase(Locale.ROOT))) {
-				refuse(index, Shown.of(role.name().value()) + " is already listed", "one line per role");
+				refuse(index, Message.of("field.roles.twice", Shown.of(role.name().value())),
+						Message.of("valid.line-per-role"));
 			}
 		});
 	}
@@ -115,8 +114,10 @@ final class DatabaseRolesReader {
 				role) -> role.grants().stream().filter((grant) -> grant.right() == Right.OWNER).forEach((grant) -> {
 					SqlName other = owners.putIfAbsent(grant.database(), role.name());
 					if (other != null) {
-						refuse(index, Shown.of(grant.database().value()) + " belongs to " + Shown.of(other.value()),
-								grant.database() + "=read, " + grant.database() + "=write or another database");
+						refuse(index,
+								Message.of("field.roles.other-owner", Shown.of(grant.database().value()),
+										Shown.of(other.value())),
+								Message.of("valid.other-right", grant.database(), grant.database()));
 					}
 				}));
 		// The owner might have been defined on a line that was rejected.
@@ -125,9 +126,9 @@ final class DatabaseRolesReader {
 				.stream()
 				.map(Grant::database)
 				.filter((name) -> !owners.containsKey(name))
-				.forEach((name) -> refuse(index, "No role owns the database " + Shown.of(name.value()),
-						name.value().equalsIgnoreCase("createdb") ? "createdb=yes"
-								: knownDatabases(owners) + ", or add " + name + "=owner to a role")));
+				.forEach((name) -> refuse(index, Message.of("field.roles.no-owner", Shown.of(name.value())),
+						name.value().equalsIgnoreCase("createdb") ? Message.plain("createdb=yes")
+								: Message.of("valid.owned-database", knownDatabases(owners), name))));
 		}
 	}
 
@@ -135,9 +136,9 @@ final class DatabaseRolesReader {
 		return String.join(", ", owners.keySet().stream().map(SqlName::value).sorted().toList());
 	}
 
-	private void refuse(int index, String message, String valid) {
+	private void refuse(int index, Message reason, Message valid) {
 		this.refused = true;
-		this.errors.add(new InputError(FIELD + "[" + index + "]", message, List.of(valid)));
+		this.errors.add(new InputError(FIELD + "[" + index + "]", reason, List.of(valid)));
 	}
 
 }

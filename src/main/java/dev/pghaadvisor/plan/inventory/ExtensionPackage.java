@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.questionnaire.Shown;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /**
  * A package for every database host. A short name, such as postgis, stays valid after a
@@ -32,12 +33,12 @@ public record ExtensionPackage(String name) {
 		name = name.toLowerCase(Locale.ROOT).replaceFirst("^(pg_)?vector$", "pgvector");
 		if (name.matches(
 				"pg_trgm|pgcrypto|hstore|citext|unaccent|ltree|uuid-ossp|btree_gi(n|st)|pg_stat_statements|postgres_fdw")) {
-			throw new IllegalArgumentException(Messages.text("field.packages.built-in", Shown.of(name)));
+			throw new InvalidInputException(Message.of("field.packages.built-in", Shown.of(name)));
 		}
 		// apt reads a trailing minus as a request to remove the package.
 		if (!KNOWN.containsKey(name)
 				&& !(name.matches("[a-z][a-z0-9._-]{0,78}[a-z0-9]") && name.matches(".*[0-9-].*"))) {
-			throw new IllegalArgumentException(Messages.text("field.packages.unknown", Shown.of(name)));
+			throw new InvalidInputException(Message.of("field.packages.unknown", Shown.of(name)));
 		}
 	}
 

@@ -8,6 +8,8 @@ import java.util.function.Function;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Typed;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.yaml.Nearest;
 import dev.pghaadvisor.yaml.PlainText;
 import org.jspecify.annotations.Nullable;
@@ -25,14 +27,14 @@ final class FieldErrors {
 		return this.all;
 	}
 
-	void add(String field, String message, String valid) {
-		this.all.add(new InputError(field, message, List.of(valid)));
+	void add(String field, Message reason, Message valid) {
+		this.all.add(new InputError(field, reason, List.of(valid)));
 	}
 
-	<T> @Nullable T text(String field, @Nullable Object given, Function<String, T> parse, String valid,
+	<T> @Nullable T text(String field, @Nullable Object given, Function<String, T> parse, Message valid,
 			@Nullable String joint, @Nullable T otherwise) {
 		if (!(given instanceof String typed)) {
-			add(field, "The value must be text, not " + Shown.kind(given), valid);
+			add(field, Message.of("input.not-text", Shown.kind(given)), valid);
 			return otherwise;
 		}
 		String text = PlainText.of(typed);
@@ -41,7 +43,7 @@ final class FieldErrors {
 		}
 		catch (IllegalArgumentException ex) {
 			String corrected = (joint != null) ? Typed.corrected(text, joint, parse) : null;
-			add(field, String.valueOf(ex.getMessage()), (corrected != null) ? corrected : valid);
+			add(field, InvalidInputException.reasonOf(ex), (corrected != null) ? Message.plain(corrected) : valid);
 			return otherwise;
 		}
 	}
@@ -51,7 +53,7 @@ final class FieldErrors {
 			return measure.read(given, most);
 		}
 		catch (IllegalArgumentException ex) {
-			add(field, String.valueOf(ex.getMessage()), measure.valid(most));
+			add(field, InvalidInputException.reasonOf(ex), measure.valid(most));
 			return otherwise;
 		}
 	}
@@ -60,9 +62,8 @@ final class FieldErrors {
 		for (Object key : given.keySet()) {
 			String name = String.valueOf(key);
 			if (!known.contains(name) && this.all.size() < MAX_ERRORS) {
-				String shown = Shown.of(name);
-				this.all.add(new InputError(prefix + shown.substring(1, shown.lastIndexOf('"')),
-						"There is no field " + shown + ". The closest match is " + Nearest.of(name, known), known));
+				this.all.add(InputError.among(prefix + Shown.visible(name),
+						Message.of("input.no-field", Shown.of(name), Nearest.of(name, known)), known));
 			}
 		}
 	}

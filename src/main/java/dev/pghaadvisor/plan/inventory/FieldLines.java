@@ -6,6 +6,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Reads a field that has one entry per line, from a list or from the text of a config
@@ -23,7 +25,7 @@ final class FieldLines {
 	 * @param parse throws {@link Refusal} or {@link IllegalArgumentException} for an
 	 * invalid line
 	 */
-	static <T> List<T> read(InventoryReader reader, InventoryField<?> field, int most, String valid,
+	static <T> List<T> read(InventoryReader reader, InventoryField<?> field, int most, Message valid,
 			Function<String, T> parse) {
 		Object given = reader.given(field);
 		List<?> all = (given instanceof String text) ? text.lines().toList()
@@ -32,7 +34,7 @@ final class FieldLines {
 		for (int index = 0, seen = 0; index < all.size(); index++) {
 			String place = field.id() + "[" + index + "]";
 			if (!(all.get(index) instanceof String typed)) {
-				reader.errors().add(place, "The value must be text, not " + Shown.kind(all.get(index)), valid);
+				reader.errors().add(place, Message.of("input.not-text", Shown.kind(all.get(index))), valid);
 				break;
 			}
 			String line = typed.replaceAll("[\\ufeff\\u200b]", "").replaceAll("[\\t\\u00a0]", " ").strip();
@@ -42,8 +44,7 @@ final class FieldLines {
 			seen++;
 			if (seen > most || line.length() > LONGEST) {
 				reader.errors()
-					.add(field.id(), "This is too long",
-							"up to %d lines of up to %d characters".formatted(most, LONGEST));
+					.add(field.id(), Message.of("invalid.too-long"), Message.of("valid.short-lines", most, LONGEST));
 				break;
 			}
 			try {
@@ -51,7 +52,7 @@ final class FieldLines {
 			}
 			catch (IllegalArgumentException ex) {
 				reader.errors()
-					.add(place, String.valueOf(ex.getMessage()),
+					.add(place, InvalidInputException.reasonOf(ex),
 							(ex instanceof Refusal refusal) ? refusal.valid : valid);
 			}
 		}
@@ -59,18 +60,18 @@ final class FieldLines {
 	}
 
 	/** An invalid value, with advice for that value. */
-	static final class Refusal extends IllegalArgumentException {
+	static final class Refusal extends InvalidInputException {
 
 		private static final long serialVersionUID = 1;
 
-		private final String valid;
+		private final transient Message valid;
 
-		Refusal(String message, String valid) {
-			super(message);
+		Refusal(Message reason, Message valid) {
+			super(reason);
 			this.valid = valid;
 		}
 
-		String valid() {
+		Message valid() {
 			return this.valid;
 		}
 

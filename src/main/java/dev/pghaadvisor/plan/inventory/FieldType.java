@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 import dev.pghaadvisor.questionnaire.Typed;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +48,7 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 	 * A text value that identifies an existing resource, such as an address. Error
 	 * messages don't suggest an alternative spelling.
 	 */
-	static <T> FieldType<T> text(Function<String, T> parse, String valid) {
+	static <T> FieldType<T> text(Function<String, T> parse, Message valid) {
 		return text((errors, field, given, otherwise) -> errors.text(field, given, parse, valid, null, otherwise));
 	}
 
@@ -55,7 +56,7 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 	 * A name that the user chooses. Error messages suggest the closest valid name.
 	 * @param joint the replacement for invalid characters
 	 */
-	static <T> FieldType<T> name(Function<String, T> parse, String valid, String joint) {
+	static <T> FieldType<T> name(Function<String, T> parse, Message valid, String joint) {
 		return text((errors, field, given, otherwise) -> errors.text(field, given, parse, valid, joint, otherwise));
 	}
 
@@ -82,16 +83,16 @@ record FieldType<T>(Map<String, Object> schema, Reader<T> reader, Function<T, Ob
 	/**
 	 * A list of strings, or a single string with separators.
 	 * @param placeholder the value to use for an entry that can't be parsed
-	 * @param title the start of the error message for a list of the wrong length
-	 * @param noun plural name of the entries, for error messages
+	 * @param wrongLength the key of the error for a list of the wrong length
+	 * @param upTo the key of the text that states the most entries
 	 */
-	static <T> FieldType<List<T>> list(Function<String, T> parse, String valid, T placeholder, String title,
-			String noun, int fewest, int most) {
+	static <T> FieldType<List<T>> list(Function<String, T> parse, Message valid, T placeholder, String wrongLength,
+			String upTo, int fewest, int most) {
 		return new FieldType<>(STRINGS, (errors, field, given, otherwise) -> {
 			Object list = (given instanceof String text) ? Typed.list(text) : given;
 			if (!(list instanceof List<?> entries) || entries.size() < fewest || entries.size() > most) {
-				errors.add(field, title + " must be a list with a length of " + fewest + " to " + most,
-						(list instanceof List<?> all && !all.isEmpty()) ? "up to " + most + " " + noun : valid);
+				errors.add(field, Message.of(wrongLength, fewest, most),
+						(list instanceof List<?> all && !all.isEmpty()) ? Message.of(upTo, most) : valid);
 				return otherwise;
 			}
 			List<T> values = new ArrayList<>();

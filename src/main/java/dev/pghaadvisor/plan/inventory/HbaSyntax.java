@@ -6,6 +6,8 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
+import dev.pghaadvisor.plan.network.Ipv4Address;
+
 /** The lines that PostgreSQL accepts in pg_hba.conf (libpq/hba.c, parse_hba_line). */
 public final class HbaSyntax {
 
@@ -21,14 +23,9 @@ public final class HbaSyntax {
 
 	private static final Pattern WORD = Pattern.compile("(?:[^\\s\"#]++|\"[^\"]*+\")++|#.*|\"");
 
-	private static final String IPV4 = "(?:(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(?:[.](?=\\d)|(?![\\d.]))){4}(?<![.])";
-
 	private static final String IPV6 = "(?!.*::.*::|.*:::)(?=.*::|(?:\\w+:){7})\\p{XDigit}{0,4}(?::\\p{XDigit}{0,4}){2,7}";
 
-	private static final Pattern IP = Pattern.compile(IPV4 + "|" + IPV6);
-
-	private static final Pattern CLIENTS = Pattern
-		.compile(IPV4 + "/(?:[12]?\\d|3[0-2])|" + IPV6 + "/(?:\\d\\d?|1[01]\\d|12[0-8])|[.]?[a-zA-Z][\\w.-]*");
+	private static final Pattern CLIENTS = Pattern.compile(IPV6 + "/(?:\\d\\d?|1[01]\\d|12[0-8])|[.]?[a-zA-Z][\\w.-]*");
 
 	public enum Result {
 
@@ -51,15 +48,15 @@ public final class HbaSyntax {
 		if (!type.matches("local|host((no)?(ssl|gssenc))?") || words.size() < 4) {
 			return type.matches("\\w+") ? Result.REFUSED : Result.UNKNOWN;
 		}
-		int method = type.equals("local") ? 3 : IP.matcher(words.get(3)).matches() ? 5 : 4;
-		if (method == 5 && words.size() > 4 && !IP.matcher(words.get(4)).matches()) {
+		int method = type.equals("local") ? 3 : isIp(words.get(3)) ? 5 : 4;
+		if (method == 5 && words.size() > 4 && !isIp(words.get(4))) {
 			return words.get(4).matches("[a-z][\\w-]*") ? Result.NO_MASK : Result.UNKNOWN;
 		}
 		if (words.size() <= method) {
 			return Result.REFUSED;
 		}
-		if (method == 4 && !CLIENTS.matcher(words.get(3)).matches()) {
-			return words.get(3).matches(IPV4 + "/[1-9]\\d*") ? Result.REFUSED : Result.UNKNOWN;
+		if (method == 4 && !isIpv4(words.get(3), "[12]?\\d|3[0-2]") && !CLIENTS.matcher(words.get(3)).matches()) {
+			return isIpv4(words.get(3), "[1-9]\\d*") ? Result.REFUSED : Result.UNKNOWN;
 		}
 		return (words.get(1).length() + words.get(2).length() <= 300 && NAMES.matcher(words.get(1)).matches()
 				&& NAMES.matcher(words.get(2)).matches())
@@ -80,6 +77,15 @@ public final class HbaSyntax {
 				+ ((method.equals("ldap") && all.contains("ldapbasedn=")) ? "|ldapbind(dn|passwd)=.+" : "");
 		return (options.stream().allMatch((option) -> option.matches(known) && !option.matches("[^\"]*,.*"))
 				&& !(method.equals("ldap") && isBadLdap(all))) ? Result.VALID : Result.UNKNOWN;
+	}
+
+	private static boolean isIp(String word) {
+		return Ipv4Address.isOne(word) || word.matches(IPV6);
+	}
+
+	private static boolean isIpv4(String subnet, String prefixes) {
+		String[] parts = subnet.split("/", 2);
+		return parts.length == 2 && Ipv4Address.isOne(parts[0]) && parts[1].matches(prefixes);
 	}
 
 	static List<String> words(String line) {

@@ -8,7 +8,8 @@ import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.plan.network.Vip;
 import dev.pghaadvisor.questionnaire.Shown;
-import dev.pghaadvisor.questionnaire.Typed;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,10 +28,10 @@ final class HostSubnets {
 	 * @throws IllegalArgumentException if the address isn't valid for a host
 	 */
 	Ipv4Address host(String text) {
-		String[] parts = Typed.network(text).split("/", 2);
+		String[] parts = Cidr.typed(text).split("/", 2);
 		Ipv4Address address = new Ipv4Address(parts[0]);
 		if (!address.isUsable()) {
-			throw new IllegalArgumentException(Shown.of(text) + " can't be used as a host address");
+			throw new InvalidInputException(Message.of("input.no-host-address", Shown.of(text)));
 		}
 		// Cloud providers assign /32 addresses to hosts, so a /32 prefix doesn't identify
 		// the subnet.
@@ -49,7 +50,7 @@ final class HostSubnets {
 		if (text.contains("/")) {
 			return Vip.parse(text);
 		}
-		Ipv4Address address = new Ipv4Address(Typed.network(text));
+		Ipv4Address address = new Ipv4Address(Cidr.typed(text));
 		return this.known.values()
 			.stream()
 			.filter((subnet) -> subnet.contains(address))

@@ -6,6 +6,7 @@ import java.util.Map;
 
 import dev.pghaadvisor.plan.shape.HostSlot;
 import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the hosts' names and addresses. {@link StatedRoles} reads their roles. */
@@ -31,10 +32,10 @@ final class HostsReader {
 			reader.errors().all().add(unreadable);
 			return List.of();
 		}
-		String valid = reader.shape().single() ? "one host" : slots.size() + " hosts in the order "
-				+ String.join(", ", slots.stream().map((slot) -> slot.name().value()).toList());
+		Message valid = reader.shape().single() ? Message.of("valid.one-host") : Message.of("valid.hosts-in-order",
+				slots.size(), String.join(", ", slots.stream().map((slot) -> slot.name().value()).toList()));
 		if (!(reader.given(field) instanceof List<?> given)) {
-			reader.errors().add(field.id(), "The hosts must be a list", valid);
+			reader.errors().add(field.id(), Message.of("hosts.no-list"), valid);
 			return List.of();
 		}
 		if (given.size() != slots.size()) {
@@ -47,25 +48,21 @@ final class HostsReader {
 		return hosts;
 	}
 
-	private static String wrongNumber(InventoryReader reader, int given) {
+	private static Message wrongNumber(InventoryReader reader, int given) {
 		if (reader.shape().single()) {
-			return "Your answers allow one database host in this list, not " + given
-					+ ". A standby server has its own field";
+			return Message.of("hosts.only-one", given);
 		}
-		String numbers = reader.shape().slots().size() + " hosts, not " + given;
+		int needed = reader.shape().slots().size();
 		if (reader.isBuilt()) {
-			return "The running cluster has " + numbers
-					+ ". To add or remove hosts, give every host its roles. For a new cluster, omit the design, size and entry fields";
+			return Message.of("hosts.running-number", needed, given);
 		}
-		return "Your answers require " + numbers + ((given < 3)
-				? ". A safe leader election needs at least three hosts. For fewer, change your answer on the number of hosts"
-				: "");
+		return Message.of((given < 3) ? "hosts.too-few" : "hosts.wrong-number", needed, given);
 	}
 
 	private static HostEntry read(InventoryReader reader, int index, @Nullable Object given, HostSlot slot) {
 		String field = "hosts[" + index + "]";
 		if (!(given instanceof Map<?, ?> host)) {
-			reader.errors().add(field, "A host must be an object with a name and an address", "name, address");
+			reader.errors().add(field, Message.of("hosts.no-object"), Message.plain("name, address"));
 			return HostEntry.example(slot);
 		}
 

@@ -9,6 +9,8 @@ import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Typed;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /**
  * A role that an import brings along. The files let it connect, and leave its password
@@ -16,11 +18,11 @@ import dev.pghaadvisor.rules.Settings;
  */
 public record ImportedRole(SqlName name, List<String> databases) {
 
-	private static final String VALID = "a role and its databases, such as shop shop";
+	private static final Message VALID = Message.of("valid.imported-role");
 
 	public ImportedRole {
 		if (databases.isEmpty()) {
-			throw new IllegalArgumentException(Shown.of(name.value()) + " has no database");
+			throw new InvalidInputException(Message.of("field.roles.no-database", Shown.of(name.value())));
 		}
 		databases = List.copyOf(databases);
 	}
@@ -42,8 +44,8 @@ public record ImportedRole(SqlName name, List<String> databases) {
 						.distinct()
 						.toList());
 			if (!taken.add(role.name)) {
-				throw new FieldLines.Refusal(Shown.of(role.name.value()) + " is already listed",
-						"each role once, and another name for the application user");
+				throw new FieldLines.Refusal(Message.of("field.roles.twice", Shown.of(role.name.value())),
+						Message.of("valid.each-role-once"));
 			}
 			return role;
 		});

@@ -23,6 +23,8 @@ import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.questionnaire.InputError.HostField;
+import dev.pghaadvisor.text.Message;
 
 /** Cross-field validation of an inventory. Skips fields that already have an error. */
 final class InventoryChecks {
@@ -54,8 +56,8 @@ final class InventoryChecks {
 			checkEtcd(inventory);
 		}
 		if (this.shape.placement() == Placement.THREE_SITES) {
-			checkSites(hosts, Role.POSTGRESQL, "a copy of the data");
-			checkSites(hosts, Role.ETCD, "an etcd member");
+			checkSites(hosts, Role.POSTGRESQL, "hosts.site-has-data");
+			checkSites(hosts, Role.ETCD, "hosts.site-has-etcd");
 		}
 
 		if (this.shape.entry() == ClientAccess.KEEPALIVED && sound("vip")) {
@@ -71,27 +73,25 @@ final class InventoryChecks {
 			.mapToObj((index) -> hosts.get(index).name().value())
 			.toList();
 		if (!replicas.contains(name.value())) {
-			error("reportingHost", name + " isn't a replica of this cluster", "one of " + String.join(", ", replicas));
+			error("reportingHost", Message.of("field.reporting-host.no-replica", name),
+					Message.of("valid.one-of", String.join(", ", replicas)));
 		}
 	}
 
 	private void checkEtcd(Inventory inventory) {
 		List<EtcdEndpoint> endpoints = inventory.get(InventoryFields.ETCD_ENDPOINTS);
 		if (this.shape.platform().etcdApi() == Platform.EtcdApi.V2) {
-			error("etcdEndpoints",
-					"This platform's Patroni can lose commits with etcd's v3 API, so it needs the bundle's own etcd",
-					"no endpoints, or choose a newer platform");
+			error("etcdEndpoints", Message.of("field.etcd.old-patroni"), Message.of("valid.no-endpoints"));
 		}
 		else if (!inventory.isExample() && endpoints.equals(EtcdEndpoint.EXAMPLES)) {
-			error("etcdEndpoints", "No host runs etcd",
-					"the role etcd for 3, 5 or 7 hosts, or the endpoints of an existing etcd");
+			error("etcdEndpoints", Message.of("field.etcd.missing"), Message.of("valid.etcd"));
 		}
 		else if (endpoints.stream()
 			.map(EtcdEndpoint::scheme)
 			.filter((scheme) -> !scheme.isEmpty())
 			.distinct()
 			.count() > 1) {
-			error("etcdEndpoints", "Patroni uses one protocol for all endpoints", "only http or only https endpoints");
+			error("etcdEndpoints", Message.of("field.etcd.mixed"), Message.of("valid.one-protocol"));
 		}
 	}
 
@@ -104,39 +104,40 @@ final class InventoryChecks {
 		for (int index = 0; index < hosts.size(); index++) {
 			String field = "hosts[" + index + "].address";
 			if (sound(field) && hosts.get(index).address().equals(slots.get(index).address())) {
-				refuse(field, hosts.get(index).address() + " is an example address", "this host's own address");
+				refuse(field, Message.of("input.example-address", hosts.get(index).address()),
+						Message.of("valid.own-address"));
 			}
 		}
 		if (this.shape.entry() == ClientAccess.KEEPALIVED && sound("vip") && vip.equals(InventoryFields.EXAMPLE_VIP)) {
 			List<Ipv4Address> holders = holders(hosts);
-			refuse("vip", vip + " is an example address", "an unused address in "
-					+ (holders.isEmpty() ? "the hosts' subnet" : this.subnets.of(holders, null).get(0)));
+			refuse("vip", Message.of("input.example-address", vip),
+					holders.isEmpty() ? Message.of("valid.unused-in-hosts-subnet")
+							: Message.of("valid.unused-in", this.subnets.of(holders, null).get(0)));
 		}
 	}
 
 	private void checkDuplicates(List<HostEntry> hosts) {
-		Map<String, String> names = new HashMap<>();
-		Map<String, String> slots = new HashMap<>();
-		Map<Ipv4Address, String> addresses = new HashMap<>();
+		Map<String, HostField> names = new HashMap<>();
+		Map<String, HostField> slots = new HashMap<>();
+		Map<Ipv4Address, HostField> addresses = new HashMap<>();
 		for (int index = 0; index < hosts.size(); index++) {
 			HostEntry host = hosts.get(index);
 			String name = "hosts[" + index + "].name";
 			String address = "hosts[" + index + "].address";
 			if (sound(name)) {
-				String twin = names.putIfAbsent(host.name().value(), name);
-				String sharer = slots.putIfAbsent(host.name().slot(), name);
+				HostField twin = names.putIfAbsent(host.name().value(), new HostField(index, "name"));
+				HostField sharer = slots.putIfAbsent(host.name().slot(), new HostField(index, "name"));
 				if (twin != null) {
-					error(name, host.name() + " is already used in " + twin, "a unique name");
+					error(name, Message.of("input.used", host.name(), twin), Message.of("valid.unique-name"));
 				}
 				else if (sharer != null) {
-					error(name, host.name() + " would share a replication slot with " + sharer,
-							"a name that differs by more than hyphens, underscores and dots");
+					error(name, Message.of("hosts.same-slot", host.name(), sharer), Message.of("valid.other-slot"));
 				}
 			}
 			if (sound(address)) {
-				String twin = addresses.putIfAbsent(host.address(), address);
+				HostField twin = addresses.putIfAbsent(host.address(), new HostField(index, "address"));
 				if (twin != null) {
-					error(address, host.address() + " is already used in " + twin, "a unique address");
+					error(address, Message.of("input.used", host.address(), twin), Message.of("valid.unique-address"));
 				}
 			}
 		}
@@ -146,19 +147,19 @@ final class InventoryChecks {
 	 * Rejects duplicate SSH addresses, which would send two hosts' files to one machine.
 	 */
 	private void checkSsh(List<HostEntry> hosts) {
-		Map<String, String> reached = new HashMap<>();
+		Map<String, HostField> reached = new HashMap<>();
 		for (int index = 0; index < hosts.size(); index++) {
 			if (hosts.get(index).sshAddress() == null && sound("hosts[" + index + "].sshAddress")) {
-				reached.put(hosts.get(index).sshTarget(), "hosts[" + index + "].address");
+				reached.put(hosts.get(index).sshTarget(), new HostField(index, "address"));
 			}
 		}
 		for (int index = 0; index < hosts.size(); index++) {
 			String field = "hosts[" + index + "].sshAddress";
 			SshAddress ssh = hosts.get(index).sshAddress();
 			if (ssh != null && sound(field)) {
-				String twin = reached.putIfAbsent(hosts.get(index).sshTarget(), field);
+				HostField twin = reached.putIfAbsent(hosts.get(index).sshTarget(), new HostField(index, "sshAddress"));
 				if (twin != null) {
-					error(field, ssh + " is already used in " + twin, "a unique address");
+					error(field, Message.of("input.used", ssh, twin), Message.of("valid.unique-address"));
 				}
 			}
 		}
@@ -168,21 +169,20 @@ final class InventoryChecks {
 	 * Reports an error if one site has too many hosts with this role, because those hosts
 	 * would fail together.
 	 */
-	private void checkSites(List<HostEntry> hosts, Role role, String what) {
-		Map<SiteName, List<String>> taken = new HashMap<>();
+	private void checkSites(List<HostEntry> hosts, Role role, String crowded) {
+		Map<SiteName, List<HostField>> taken = new HashMap<>();
 		int most = this.shape.nodes().perSite(role);
 		for (int index = 0; index < hosts.size(); index++) {
 			String field = "hosts[" + index + "].site";
 			SiteName site = hosts.get(index).site();
 			if (site != null && sound(field) && this.shape.roles(index).contains(role)) {
-				List<String> there = taken.computeIfAbsent(site, (first) -> new ArrayList<>());
-				there.add("hosts[" + index + "].name");
+				List<HostField> there = taken.computeIfAbsent(site, (first) -> new ArrayList<>());
+				there.add(new HostField(index, "name"));
 				if (there.size() > most) {
 					this.refused.add(field);
-					error(field, site + " already has " + what + " on " + there.get(most - 1),
-							(most == 1) ? "another site, so that each of the three sites has one"
-									: (most == 2) ? "another site, so that no site has more than two hosts"
-											: "another site, so that no site has more than %d hosts".formatted(most));
+					error(field, Message.of(crowded, site, there.get(most - 1)),
+							(most == 1) ? Message.of("valid.site.one")
+									: (most == 2) ? Message.of("valid.site.two") : Message.of("valid.site.more", most));
 				}
 			}
 		}
@@ -192,13 +192,10 @@ final class InventoryChecks {
 		List<Ipv4Address> holders = holders(hosts);
 		boolean elsewhere = !holders.isEmpty() && holders.stream().noneMatch(vip.subnet()::contains);
 		if (elsewhere) {
-			error("vip", vip + " is outside the subnet of the hosts that share this virtual IP",
-					"an address in the hosts' subnet, including the prefix length. Separate client networks "
-							+ "aren't supported yet. Use the hosts' addresses on the client network, or let drivers or a "
-							+ "load balancer find the leader");
+			error("vip", Message.of("field.vip.outside", vip), Message.of("valid.vip-in-subnet"));
 		}
 		Cidr subnet = elsewhere ? commonest(holders, vip.prefix()) : vip.subnet();
-		String whose = elsewhere ? "the subnet of the other hosts" : "the subnet of the virtual IP";
+		String outside = elsewhere ? "hosts.outside-others" : "hosts.outside-vip";
 		for (int index = 0; index < hosts.size(); index++) {
 			String field = "hosts[" + index + "].address";
 			Ipv4Address address = hosts.get(index).address();
@@ -206,14 +203,14 @@ final class InventoryChecks {
 				continue;
 			}
 			if (address.equals(vip.address())) {
-				error("vip", vip.address() + " is already used in " + field, "an unused address");
+				error("vip", Message.of("input.used", vip.address(), new HostField(index, "address")),
+						Message.of("valid.unused-address"));
 			}
 			else if (subnet.isEdge(address)) {
-				error(field, address + " is the network or broadcast address of " + subnet,
-						"a host address in " + subnet);
+				error(field, Message.of("hosts.edge", address, subnet), Message.of("valid.host-address", subnet));
 			}
 			else if (canHoldVip(index) && !subnet.contains(address)) {
-				error(field, address + " is outside " + subnet + ", " + whose, "an address in " + subnet);
+				error(field, Message.of(outside, address, subnet), Message.of("valid.address-in", subnet));
 			}
 		}
 	}
@@ -239,9 +236,9 @@ final class InventoryChecks {
 		return this.shape.roles(index).contains(Role.KEEPALIVED);
 	}
 
-	private void refuse(String field, String message, String valid) {
+	private void refuse(String field, Message reason, Message valid) {
 		this.refused.add(field);
-		error(field, message, valid);
+		error(field, reason, valid);
 	}
 
 	/** Returns whether both the field and its host are valid. */
@@ -249,8 +246,8 @@ final class InventoryChecks {
 		return !this.refused.contains(field) && !this.refused.contains(field.split("\\.", 2)[0]);
 	}
 
-	private void error(String field, String message, String valid) {
-		this.errors.add(new InputError(field, message, List.of(valid)));
+	private void error(String field, Message reason, Message valid) {
+		this.errors.add(new InputError(field, reason, List.of(valid)));
 	}
 
 }

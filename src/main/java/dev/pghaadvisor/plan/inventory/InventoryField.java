@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,9 +45,9 @@ public final class InventoryField<T> {
 
 	private Group group = Group.HOSTS;
 
-	private String label = "";
+	private Message label = Message.NONE;
 
-	private BiFunction<Inventory, Settings, String> hint = (inventory, settings) -> "";
+	private BiFunction<Inventory, Settings, Message> hint = (inventory, settings) -> Message.NONE;
 
 	private String description = "";
 
@@ -65,11 +66,11 @@ public final class InventoryField<T> {
 	}
 
 	/** Adds the field to the form. */
-	InventoryField<T> in(Group part, String name, String help) {
+	InventoryField<T> in(Group part, Message name, Message help) {
 		return in(part, name, (inventory, settings) -> help);
 	}
 
-	InventoryField<T> in(Group part, String name, BiFunction<Inventory, Settings, String> help) {
+	InventoryField<T> in(Group part, Message name, BiFunction<Inventory, Settings, Message> help) {
 		this.group = part;
 		this.label = name;
 		this.hint = help;
@@ -145,11 +146,11 @@ public final class InventoryField<T> {
 		return this.group;
 	}
 
-	public String label() {
+	public Message label() {
 		return this.label;
 	}
 
-	public String hint(Inventory inventory, Settings settings) {
+	public Message hint(Inventory inventory, Settings settings) {
 		return this.hint.apply(inventory, settings);
 	}
 

@@ -32,7 +32,8 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Settings;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,49 +66,45 @@ public final class InventoryFields {
 
 	public static final InventoryField<ClusterName> CLUSTER = ofCluster("cluster",
 			FieldType.name(ClusterName::new, ClusterName.VALID, "-"), Inventory.EXAMPLE_NAME)
-		.in(Group.CLUSTER, "Cluster name", "Also used as Patroni's scope and the bundle's folder name.");
+		.in(Group.CLUSTER, Message.of("field.cluster"), Message.of("field.cluster.hint"));
 
 	public static final InventoryField<Vip> VIP = ofCluster("vip", FieldType.text(Vip::parse, Vip.VALID), EXAMPLE_VIP)
-		.in(Group.MAIN, "Virtual IP", "An unused address in the hosts' subnet (the prefix defaults to /24).")
+		.in(Group.MAIN, Message.of("field.vip"), Message.of("field.vip.hint"))
 		.askedIf(KEEPALIVED)
 		.readBy(InventoryReader::readVip);
 
 	public static final InventoryField<InterfaceName> INTERFACE = ofCluster("interface",
 			FieldType.text(InterfaceName::parse, InterfaceName.VALID), new InterfaceName("eth0"))
-		.in(Group.MAIN, "Network interface", Messages.text("field.interface.hint"))
+		.in(Group.MAIN, Message.of("field.interface"), Message.of("field.interface.hint"))
 		.askedIf(KEEPALIVED);
 
 	public static final InventoryField<Integer> VIRTUAL_ROUTER_ID = computed("virtualRouterId",
 			FieldType.number(Measure.COUNT, 255), (reader) -> Inventory.routerIdFor(reader.get(VIP)))
-		.in(Group.NETWORK, "Virtual router ID",
-				"Must be unique in this network segment (1–255, defaults to the VIP's last octet).")
+		.in(Group.NETWORK, Message.of("field.router-id"), Message.of("field.router-id.hint"))
 		.askedIf(KEEPALIVED)
 		.derived();
 
 	public static final InventoryField<List<Cidr>> APPLICATION_CIDRS = ofCluster("applicationCidrs",
-			cidrs("The application subnets", 1), List.of(EXAMPLE_NETWORK))
-		.in(Group.NETWORK, "Application subnets", Messages.text("field.application-subnets"))
+			cidrs("field.application-subnets.length", 1), List.of(EXAMPLE_NETWORK))
+		.in(Group.NETWORK, Message.of("field.application-subnets.label"), Message.of("field.application-subnets"))
 		.described("Subnets allowed to connect (default: the hosts' subnets)")
 		.derived()
 		.readBy(InventoryReader::readApplicationCidrs);
 
 	public static final InventoryField<SqlName> DATABASE = ofCluster("database",
 			FieldType.name(SqlName::new, SqlName.VALID, "_"), new SqlName("app"))
-		.in(Group.CLUSTER, "Database", (inventory, settings) -> ImportedRole.isAsked(settings)
-				? Messages.text("field.extra-database") : "Created on first startup.");
+		.in(Group.CLUSTER, Message.of("field.database"), (inventory, settings) -> ImportedRole.isAsked(settings)
+				? Message.of("field.extra-database") : Message.of("field.database.hint"));
 
 	public static final InventoryField<SqlName> APPLICATION_USER = ofCluster("applicationUser",
 			FieldType.name(SqlName::new, SqlName.VALID, "_"), new SqlName("app"))
-		.in(Group.CLUSTER, "Application user", (inventory, settings) -> ImportedRole.isAsked(settings)
-				? Messages.text("field.extra-user") : "The database owner (prepare.sh generates the password).");
+		.in(Group.CLUSTER, Message.of("field.application-user"), (inventory, settings) -> ImportedRole.isAsked(settings)
+				? Message.of("field.extra-user") : Message.of("field.application-user.hint"));
 
 	public static final InventoryField<List<DatabaseRole>> DATABASE_ROLES = ofCluster(DatabaseRolesReader.FIELD,
 			DatabaseRolesReader.TYPE, List.of())
-		.in(Group.CLUSTER, "More database roles",
-				(inventory, settings) -> "One role per line: name, databases, then optional subnets. "
-						+ Messages.text("field.roles.example", inventory.database().toString())
-						+ " Roles are read-only unless you add =write. Add =owner to create the database. "
-						+ Messages.text("field.roles.more"))
+		.in(Group.CLUSTER, Message.of("field.roles"),
+				(inventory, settings) -> Message.of("field.roles.hint", inventory.database()))
 		.described("Additional database roles, one per line: name, databases, then optional subnets. Add =write "
 				+ "or =owner to a database to grant more than read access. A database is created if a role owns"
 				+ " it. The word postgres lets a role connect to that database, and createdb=yes lets it create databases. The application user can have a line with these two words.",
@@ -117,15 +114,14 @@ public final class InventoryFields {
 
 	public static final InventoryField<HostName> KEPT_HOST = computed("keptHost",
 			FieldType.text(HostName::parse, HostName.VALID), (reader) -> null)
-		.in(Group.MAIN, Messages.text("field.kept-host"), Messages.text("field.kept-host.hint"))
+		.in(Group.MAIN, Message.of("field.kept-host"), Message.of("field.kept-host.hint"))
 		.described("The name of the database host that is your existing server, if you answered existing-data=same",
 				"pg1")
 		.derived();
 
 	public static final InventoryField<List<ImportedRole>> IMPORTED_ROLES = ofCluster("importedRoles",
 			FieldType.<ImportedRole>lines(), List.of())
-		.in(Group.MAIN, "Imported roles",
-				"One role of your existing server per line, and then its databases: shop_app shop. These roles keep their passwords.")
+		.in(Group.MAIN, Message.of("field.imported-roles"), Message.of("field.imported-roles.hint"))
 		.described(
 				"Roles that import.yml brings along, each with its databases. They can connect from the application subnets, and keep their passwords.",
 				List.of("shop shop"))
@@ -151,42 +147,42 @@ public final class InventoryFields {
 
 	public static final InventoryField<Integer> DATABASE_MEMORY_GB = ofCluster("databaseMemoryGb",
 			FieldType.number(Measure.GIB, 4096), 12)
-		.in(Group.MAIN, "Database host RAM", Messages.text("field.memory.hint"))
+		.in(Group.MAIN, Message.of("field.memory"), Message.of("field.memory.hint"))
 		.harmless();
 
 	public static final InventoryField<Integer> DATABASE_CORES = ofCluster("databaseCores",
 			FieldType.number(Measure.CORES, 512), 4)
-		.in(Group.SIZES, "Database host cores", "For tuning PostgreSQL.")
+		.in(Group.SIZES, Message.of("field.cores"), Message.of("field.cores.hint"))
 		.harmless();
 
 	public static final InventoryField<Integer> WAL_DISK_GB = ofCluster("walDiskGb",
 			FieldType.number(Measure.GIB, 65536), 50)
-		.in(Group.SIZES, "WAL disk space", Messages.text("field.wal-disk.hint"))
+		.in(Group.SIZES, Message.of("field.wal-disk"), Message.of("field.wal-disk.hint"))
 		.harmless();
 
 	public static final InventoryField<Integer> DATABASE_LINK_MBIT = ofCluster("databaseLinkMbit",
 			FieldType.number(Measure.MBIT, 400_000), USUAL_LINK_MBIT)
-		.in(Group.SIZES, "Database network", "Bandwidth in Mbit/s, half of which is used to clone a replica.")
+		.in(Group.SIZES, Message.of("field.database-link"), Message.of("field.database-link.hint"))
 		.described("Bandwidth between the database hosts, in Mbit/s")
 		.harmless();
 
 	public static final InventoryField<Integer> PROBE_INTERVAL_SECONDS = ofCluster("probeIntervalSeconds",
 			FieldType.number(Measure.SECONDS, Probes.MAX_INTERVAL), Probes.USUAL.intervalSeconds())
-		.in(Group.NETWORK, "Probe interval", "1 to 300 s, as set on the load balancer.")
+		.in(Group.NETWORK, Message.of("field.probe-interval"), Message.of("field.probe-interval.hint"))
 		.described("Only used with a load balancer")
 		.existsIf(InventoryReader::isBalanced)
 		.harmless();
 
 	public static final InventoryField<Integer> PROBE_THRESHOLD = ofCluster("probeThreshold",
 			FieldType.number(Measure.COUNT, Probes.MAX_THRESHOLD), Probes.USUAL.threshold())
-		.in(Group.NETWORK, "Probe threshold", "1 to 10 consecutive probes, as set on the load balancer.")
+		.in(Group.NETWORK, Message.of("field.probe-threshold"), Message.of("field.probe-threshold.hint"))
 		.described("Only used with a load balancer")
 		.existsIf(InventoryReader::isBalanced)
 		.harmless();
 
 	public static final InventoryField<List<Cidr>> BALANCER_CIDRS = ofCluster("balancerCidrs",
-			cidrs("The load balancer subnets", 0), Probes.USUAL.networks())
-		.in(Group.MAIN, "Load balancer subnets",
+			cidrs("field.balancer-subnets.length", 0), Probes.USUAL.networks())
+		.in(Group.MAIN, Message.of("field.balancer-subnets.label"),
 				(inventory, settings) -> Probes.hint(settings.value(Balancer.CHOICE).orElse(Balancer.OTHER)))
 		.described(
 				"With a load balancer, the subnets that its probes and connections come from (default: the application "
@@ -198,22 +194,20 @@ public final class InventoryFields {
 		.existsIf(InventoryReader::isBalanced);
 
 	public static final InventoryField<List<DomainName>> NAMES = ofCluster("names",
-			FieldType.list(DomainName::parse, DomainName.VALID, new DomainName("db.example.org"), "The DNS names",
-					"names", 0, 16),
+			FieldType.list(DomainName::parse, DomainName.VALID, new DomainName("db.example.org"), "field.names.length",
+					"field.names.most", 0, 16),
 			List.of())
-		.in(Group.NETWORK, "DNS names",
-				"Comma-separated names that applications connect to, such as db.example.org "
-						+ "(the certificates cover these names and all addresses).")
+		.in(Group.NETWORK, Message.of("field.names"), Message.of("field.names.hint"))
 		.described("DNS names that applications connect to. The certificates cover these names.",
 				List.of("db.example.org"))
 		.askedIf((settings, roles) -> settings.value(Transport.CHOICE) == Transport.TLS)
 		.readBy(InventoryReader::readDistinct);
 
 	public static final InventoryField<List<Library>> PRELOAD_LIBRARIES = ofCluster("preloadLibraries",
-			FieldType.list(Library::parse, Library.VALID, Library.EXAMPLE, "The libraries", "libraries", 0, 16),
+			FieldType.list(Library::parse, Library.VALID, Library.EXAMPLE, "field.libraries.length",
+					"field.libraries.most", 0, 16),
 			List.of())
-		.in(Group.MAIN, "Preloaded libraries",
-				"For example, timescaledb, pg_cron, pgaudit or pg_stat_statements (enter others as library=package).")
+		.in(Group.MAIN, Message.of("field.libraries"), Message.of("field.libraries.hint"))
 		.described("Libraries to preload if you answered extensions=preloaded, each written as library or "
 				+ "library=package", List.of("pg_cron"))
 		.askedIf((settings, roles) -> settings.value(PostgresSettings.PRELOAD))
@@ -221,33 +215,31 @@ public final class InventoryFields {
 		.harmless();
 
 	public static final InventoryField<DatabaseLocale> LOCALE = computed("locale",
-			FieldType.text(DatabaseLocale::new, Messages.text("field.locale.enter")), (reader) -> null)
-		.in(Group.POSTGRESQL, Messages.text("field.locale"), Messages.text("field.locale.hint"))
+			FieldType.text(DatabaseLocale::new, Message.of("field.locale.enter")), (reader) -> null)
+		.in(Group.POSTGRESQL, Message.of("field.locale"), Message.of("field.locale.hint"))
 		.described("The locale of new databases (default: C.UTF-8). A running cluster can't change it.", "en_US.UTF-8")
 		.derived()
 		.harmless();
 
 	public static final InventoryField<List<ExtensionPackage>> EXTENSION_PACKAGES = ofCluster("extensionPackages",
-			FieldType.list(ExtensionPackage::new, Messages.text("field.packages.enter"), ExtensionPackage.EXAMPLE,
-					"The packages", "packages", 0, 32),
+			FieldType.list(ExtensionPackage::new, Message.of("field.packages.enter"), ExtensionPackage.EXAMPLE,
+					"field.packages.length", "field.packages.most", 0, 32),
 			List.of())
-		.in(Group.POSTGRESQL, Messages.text("field.packages"), Messages.text("field.packages.hint"))
+		.in(Group.POSTGRESQL, Message.of("field.packages"), Message.of("field.packages.hint"))
 		.described("Packages for every database host: postgis, pgvector or a package's full name", List.of("postgis"))
 		.readBy(InventoryReader::readDistinct)
 		.harmless();
 
 	public static final InventoryField<List<OwnSetting>> POSTGRESQL_SETTINGS = ofCluster("postgresqlSettings",
 			OwnSettingsReader.TYPE, List.of())
-		.in(Group.POSTGRESQL, "Your own settings",
-				"One per line, as in postgresql.conf: work_mem = 32MB. They replace the calculated values.")
+		.in(Group.POSTGRESQL, Message.of("field.settings"), Message.of("field.settings.hint"))
 		.described("PostgreSQL settings by name, which replace the calculated values", Map.of("work_mem", "32MB"))
 		.inLines()
 		.readBy(OwnSettingsReader::read);
 
 	public static final InventoryField<List<OwnHbaLine>> PG_HBA = ofCluster("pgHba", FieldType.<OwnHbaLine>lines(),
 			List.of())
-		.in(Group.POSTGRESQL, "More pg_hba.conf lines",
-				"They follow the generated lines, and the firewall opens port 5432 on the database hosts to their subnets.")
+		.in(Group.POSTGRESQL, Message.of("field.hba"), Message.of("field.hba.hint"))
 		.described(
 				"Lines to append to pg_hba.conf. The firewall opens port 5432 on the database hosts to their subnets.",
 				List.of("hostssl app reporter 192.0.2.0/25 scram-sha-256"))
@@ -256,8 +248,7 @@ public final class InventoryFields {
 
 	public static final InventoryField<List<LogicalSlot>> LOGICAL_SLOTS = ofCluster("logicalSlots",
 			FieldType.<LogicalSlot>lines(), List.of())
-		.in(Group.POSTGRESQL, "Logical replication slots",
-				"One per line: name and database. These slots survive a failover.")
+		.in(Group.POSTGRESQL, Message.of("field.slots"), Message.of("field.slots.hint"))
 		.described(
 				"Logical replication slots that survive a failover: name, database and optionally the plugin (pgoutput or test_decoding)",
 				List.of("debezium app"))
@@ -266,8 +257,7 @@ public final class InventoryFields {
 
 	public static final InventoryField<HostName> REPORTING_HOST = computed("reportingHost",
 			FieldType.text(HostName::parse, HostName.VALID), (reader) -> null)
-		.in(Group.CLUSTER, "Reporting replica",
-				"The name of the host that serves reports (default: the last database host).")
+		.in(Group.CLUSTER, Message.of("field.reporting-host"), Message.of("field.reporting-host.hint"))
 		.described("The database host that serves reports if you answered reporting=replica (default: the last one)",
 				"pg3")
 		.derived()
@@ -275,11 +265,10 @@ public final class InventoryFields {
 		.existsIf((reader) -> reader.shape().hasReportingReplica());
 
 	public static final InventoryField<List<EtcdEndpoint>> ETCD_ENDPOINTS = ofCluster("etcdEndpoints",
-			FieldType.list(EtcdEndpoint::parse, EtcdEndpoint.VALID, EtcdEndpoint.EXAMPLES.get(0), "The etcd endpoints",
-					"endpoints", 1, 7),
+			FieldType.list(EtcdEndpoint::parse, EtcdEndpoint.VALID, EtcdEndpoint.EXAMPLES.get(0), "field.etcd.length",
+					"field.etcd.most", 1, 7),
 			EtcdEndpoint.EXAMPLES)
-		.in(Group.NETWORK, "Existing etcd",
-				"Only to use an etcd that you already run: its client URLs, comma-separated. You give its credentials to prepare.sh.")
+		.in(Group.NETWORK, Message.of("field.etcd"), Message.of("field.etcd.hint"))
 		.described(
 				"The client URLs of an existing etcd, which replaces the bundle's own. Without a scheme, they use TLS if the cluster does.",
 				List.of("https://etcd1.example.org:2379"))
@@ -289,15 +278,14 @@ public final class InventoryFields {
 
 	public static final InventoryField<EtcdNamespace> ETCD_NAMESPACE = ofCluster("etcdNamespace",
 			FieldType.text(EtcdNamespace::parse, EtcdNamespace.VALID), EtcdNamespace.USUAL)
-		.in(Group.NETWORK, "Namespace in that etcd", "The cluster's keys go below this path (default: /service/).")
+		.in(Group.NETWORK, Message.of("field.namespace"), Message.of("field.namespace.hint"))
 		.described("The key prefix in an existing etcd", "/service/")
 		.derived()
 		.existsIf((reader) -> reader.shape().hasExistingEtcd());
 
 	public static final InventoryField<String> FORMER_DESIGN = computed("formerDesign",
-			FieldType.text(InventoryFields::simple, "simple, or nothing"), (reader) -> null)
-		.in(Group.NETWORK, "Former design",
-				"Keeps the simple design's ports open on the VIP. Clear this field once no application uses them.")
+			FieldType.text(InventoryFields::simple, Message.of("valid.former-design")), (reader) -> null)
+		.in(Group.NETWORK, Message.of("field.former-design"), Message.of("field.former-design.hint"))
 		.described(
 				"Set when a simple cluster becomes full. HAProxy then also serves the simple design's ports on the VIP.",
 				"simple")
@@ -313,77 +301,77 @@ public final class InventoryFields {
 		.askedIf((settings, roles) -> false);
 
 	public static final InventoryField<List<Cidr>> MONITORING_CIDRS = ofCluster("monitoringCidrs",
-			cidrs("The monitoring subnets", 1), List.of(Cidr.parse("192.0.2.9/32")))
-		.in(Group.BACKUPS, "Monitoring subnets", Messages.text("field.monitoring-subnets"))
+			cidrs("field.monitoring-subnets.length", 1), List.of(Cidr.parse("192.0.2.9/32")))
+		.in(Group.BACKUPS, Message.of("field.monitoring-subnets.label"), Message.of("field.monitoring-subnets"))
 		.derived()
 		.readBy(InventoryReader::readMonitoringCidrs)
 		.onlyWith(AddOns::monitoring);
 
 	public static final InventoryField<HostName> BACKUP_HOST_NAME = ofCluster("backupHostName",
 			FieldType.name(HostName::parse, HostName.VALID, "-"), new HostName("backup1"))
-		.in(Group.BACKUPS, "Backup host name", "A separate machine, preferably in another building.")
+		.in(Group.BACKUPS, Message.of("field.backup-name"), Message.of("field.backup-name.hint"))
 		.onlyWith(AddOns::backupHost);
 
 	public static final InventoryField<Ipv4Address> BACKUP_HOST_ADDRESS = ofCluster("backupHostAddress",
 			FieldType.text((text) -> new HostSubnets().host(text), Ipv4Address.VALID), new Ipv4Address("192.0.2.41"))
-		.in(Group.BACKUPS, "Backup host address", "Can be in a different subnet.")
+		.in(Group.BACKUPS, Message.of("field.backup-address"), Message.of("field.backup-address.hint"))
 		.onlyWith(AddOns::backupHost);
 
 	public static final InventoryField<SshAddress> BACKUP_HOST_SSH = computed("backupHostSshAddress",
 			FieldType.text(SshAddress::parse, SshAddress.VALID), (reader) -> null)
-		.in(Group.BACKUPS, "SSH address", "Only if SSH uses a different address.")
+		.in(Group.BACKUPS, Message.of("field.ssh-address"), Message.of("field.ssh-address.hint"))
 		.derived()
 		.onlyWith(AddOns::backupHost);
 
 	public static final InventoryField<Integer> BACKUP_HOST_SSH_PORT = computed("backupHostSshPort",
 			FieldType.number(Measure.COUNT, MAX_PORT), (reader) -> null)
-		.in(Group.NETWORK, "Backup host's SSH port", "Only if it isn't 22.")
+		.in(Group.NETWORK, Message.of("field.backup-ssh-port"), Message.of("field.backup-ssh-port.hint"))
 		.derived()
 		.onlyWith(AddOns::backupHost);
 
 	public static final InventoryField<SshUser> BACKUP_HOST_SSH_USER = computed("backupHostSshUser",
 			FieldType.text(SshUser::new, SshUser.VALID), (reader) -> null)
-		.in(Group.NETWORK, "Backup host's SSH user", "Any user but root needs sudo.")
+		.in(Group.NETWORK, Message.of("field.backup-ssh-user"), Message.of("field.backup-ssh-user.hint"))
 		.derived()
 		.onlyWith(AddOns::backupHost);
 
 	public static final InventoryField<S3.Endpoint> S3_ENDPOINT = ofCluster("s3Endpoint",
 			FieldType.text(S3.Endpoint::parse, S3.Endpoint.VALID), S3.Endpoint.parse("s3.example.org"))
-		.in(Group.BACKUPS, "S3 endpoint", "You'll add the access key later, on your own machine.")
+		.in(Group.BACKUPS, Message.of("field.s3-endpoint"), Message.of("field.s3-endpoint.hint"))
 		.onlyWith(AddOns::s3);
 
 	public static final InventoryField<S3.Bucket> S3_BUCKET = ofCluster("s3Bucket",
 			FieldType.text(S3.Bucket::parse, S3.Bucket.VALID), new S3.Bucket("example-backups"))
-		.in(Group.BACKUPS, "Bucket", "Use an existing bucket.")
+		.in(Group.BACKUPS, Message.of("field.bucket"), Message.of("field.bucket.hint"))
 		.onlyWith(AddOns::s3);
 
 	public static final InventoryField<S3.Region> S3_REGION = computed("s3Region",
 			FieldType.text(S3.Region::new, S3.Region.VALID), (reader) -> reader.get(S3_ENDPOINT).region())
-		.in(Group.BACKUPS, "Region", "Defaults to the endpoint's region or us-east-1.")
+		.in(Group.BACKUPS, Message.of("field.region"), Message.of("field.region.hint"))
 		.derived()
 		.onlyWith(AddOns::s3);
 
 	public static final InventoryField<LocalTime> BACKUP_TIME = ofCluster("backupTime",
 			FieldType.text(TimeOfDay::parse, TimeOfDay.VALID), LocalTime.of(2, 0))
-		.in(Group.BACKUPS, "Backup time", "Backups run daily, in the hosts' time zone.")
+		.in(Group.BACKUPS, Message.of("field.backup-time"), Message.of("field.backup-time.hint"))
 		.harmless()
 		.onlyWith(AddOns::backedUp);
 
 	public static final InventoryField<Integer> BACKUP_RETENTION_DAYS = ofCluster("backupRetentionDays",
 			FieldType.number(Measure.DAYS, 3650), 14)
-		.in(Group.BACKUPS, "Retention", "The point-in-time recovery window, in days.")
+		.in(Group.BACKUPS, Message.of("field.retention"), Message.of("field.retention.hint"))
 		.harmless()
 		.onlyWith(AddOns::backedUp);
 
 	public static final InventoryField<Integer> BACKUP_LINK_MBIT = ofCluster("backupLinkMbit",
 			FieldType.number(Measure.MBIT, 400_000), 1000)
-		.in(Group.BACKUPS, "Backup network", "In Mbit/s, used to estimate the restore time.")
+		.in(Group.BACKUPS, Message.of("field.backup-link"), Message.of("field.backup-link.hint"))
 		.harmless()
 		.onlyWith(AddOns::backedUp);
 
 	public static final InventoryField<List<HostEntry>> STANDBY_HOSTS = ofCluster("standbyHosts",
 			FieldType.<HostEntry>lines(StandbyHosts::line), List.of())
-		.in(Group.MAIN, "Standby hosts", Messages.text("field.standby-hosts"))
+		.in(Group.MAIN, Message.of("field.standby-hosts.label"), Message.of("field.standby-hosts"))
 		.described(
 				"The hosts of the second site or server. Each line has a name, an address and optionally roles=postgresql+etcd+haproxy, sshAddress=, sshPort=, sshUser= and interface=. Without roles, list one server, or the counterparts of the first site's hosts. The sites share the backup host, unless a line has roles=pgbackrest or follows those counterparts.",
 				List.of("pg4 198.51.100.11", "pg5 198.51.100.12", "pg6 198.51.100.13"))
@@ -394,8 +382,7 @@ public final class InventoryFields {
 
 	public static final InventoryField<Vip> STANDBY_VIP = computed("standbyVip", FieldType.text(Vip::parse, Vip.VALID),
 			(reader) -> null)
-		.in(Group.MAIN, "Standby's virtual IP",
-				"An unused address in the standby hosts' subnet (the prefix defaults to /24).")
+		.in(Group.MAIN, Message.of("field.standby-vip"), Message.of("field.standby-vip.hint"))
 		.described("The second site's virtual IP", "198.51.100.100/24")
 		.askedIf(KEEPALIVED.and((settings, roles) -> settings.value(Standby.CHOICE) != Standby.NONE
 				&& Platform.of(settings).installed()))
@@ -405,41 +392,41 @@ public final class InventoryFields {
 
 	public static final InventoryField<HostName> HOST_NAME = ofHost("name",
 			FieldType.name(HostName::parse, HostName.VALID, "-"))
-		.in(Group.HOSTS, "Name", "");
+		.in(Group.HOSTS, Message.of("field.name"), Message.NONE);
 
 	public static final InventoryField<Ipv4Address> HOST_ADDRESS = ofHost("address",
 			FieldType.text(Ipv4Address::new, Ipv4Address.VALID))
-		.in(Group.HOSTS, "Address", "")
+		.in(Group.HOSTS, Message.of("field.address"), Message.NONE)
 		.readBy(InventoryReader::readHostAddress);
 
 	public static final InventoryField<SshAddress> HOST_SSH_ADDRESS = ofHost("sshAddress",
 			FieldType.text(SshAddress::parse, SshAddress.VALID))
-		.in(Group.HOSTS, "SSH address", "Only if SSH uses a different address.")
+		.in(Group.HOSTS, Message.of("field.ssh-address"), Message.of("field.ssh-address.hint"))
 		.described("Only needed if SSH and Ansible use a different address or name", "198.51.100.11")
 		.derived();
 
 	public static final InventoryField<Integer> HOST_SSH_PORT = ofHost("sshPort",
 			FieldType.number(Measure.COUNT, MAX_PORT))
-		.in(Group.HOSTS, "SSH port", "")
+		.in(Group.HOSTS, Message.of("field.ssh-port"), Message.NONE)
 		.described("Only needed if it isn't 22", 2222)
 		.derived();
 
 	public static final InventoryField<SshUser> HOST_SSH_USER = ofHost("sshUser",
 			FieldType.text(SshUser::new, SshUser.VALID))
-		.in(Group.HOSTS, "SSH user", "")
+		.in(Group.HOSTS, Message.of("field.ssh-user"), Message.NONE)
 		.described("The user that Ansible logs in as. Any user but root needs sudo.", "deploy")
 		.derived();
 
 	public static final InventoryField<InterfaceName> HOST_INTERFACE = ofHost("interface",
 			FieldType.text(InterfaceName::parse, InterfaceName.VALID))
-		.in(Group.HOSTS, "Interface", "Only if it differs from the other hosts.")
+		.in(Group.HOSTS, Message.of("field.host-interface"), Message.of("field.host-interface.hint"))
 		.described("Only needed if this host uses a different interface from the other hosts", "ens3")
 		.askedIf(KEEPALIVED)
 		.derived();
 
 	public static final InventoryField<SiteName> HOST_SITE = ofHost("site",
 			FieldType.name(SiteName::new, SiteName.VALID, "-"))
-		.in(Group.HOSTS, "Site", "A name for the host's location.")
+		.in(Group.HOSTS, Message.of("field.site"), Message.of("field.site.hint"))
 		.described("Only used for clusters that span three sites")
 		.existsIf((reader) -> reader.hasExample(InventoryFields.HOST_SITE));
 
@@ -453,7 +440,7 @@ public final class InventoryFields {
 
 	private static String simple(String design) {
 		if (!design.equalsIgnoreCase(Design.SIMPLE.id())) {
-			throw new IllegalArgumentException("Only a simple cluster can change its design");
+			throw new InvalidInputException(Message.of("field.former-design.only-simple"));
 		}
 		return Design.SIMPLE.id();
 	}
@@ -489,8 +476,9 @@ public final class InventoryFields {
 	/**
 	 * Nested subnets are merged, because nftables rejects a set whose intervals overlap.
 	 */
-	private static FieldType<List<Cidr>> cidrs(String title, int fewest) {
-		return FieldType.list(Cidr::parseOrHost, Cidr.VALID, EXAMPLE_NETWORK, title, "networks", fewest, MAX_CIDRS)
+	private static FieldType<List<Cidr>> cidrs(String wrongLength, int fewest) {
+		return FieldType
+			.list(Cidr::parseOrHost, Cidr.VALID, EXAMPLE_NETWORK, wrongLength, "valid.networks", fewest, MAX_CIDRS)
 			.then(Cidr::widest);
 	}
 

@@ -98,7 +98,7 @@ final class InventoryReader {
 		HostEntry entry = new HostEntry(reader.readAll(InventoryFields.ofHost()));
 		if (!reader.errors.all().isEmpty()) {
 			InputError error = reader.errors.all().get(0);
-			throw new FieldLines.Refusal(error.message(), error.valid().get(0));
+			throw new FieldLines.Refusal(error.reason(), error.expected().get(0));
 		}
 		return entry;
 	}

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /**
  * A library that PostgreSQL loads at startup, written as name or name=package.
@@ -18,7 +20,7 @@ import dev.pghaadvisor.questionnaire.Shown;
  */
 public record Library(String name, String source) {
 
-	static final String VALID = "a library name such as pg_cron, with an optional =package";
+	static final Message VALID = Message.of("valid.library");
 
 	static final Library EXAMPLE = new Library("pg_stat_statements", "");
 
@@ -39,8 +41,8 @@ public record Library(String name, String source) {
 
 	public Library {
 		if (!name.matches("[a-z][a-z0-9_-]{0,62}") || !source.matches("|[a-z][a-z0-9.-]{0,78}[a-z0-9]")) {
-			throw new IllegalArgumentException(
-					Shown.of(name + (source.isEmpty() ? "" : "=" + source)) + " is not a valid library name");
+			throw new InvalidInputException(
+					Message.of("invalid.library", Shown.of(name + (source.isEmpty() ? "" : "=" + source))));
 		}
 	}
 

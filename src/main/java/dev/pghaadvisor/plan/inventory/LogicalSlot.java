@@ -8,6 +8,8 @@ import java.util.stream.Collectors;
 
 import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Typed;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.yaml.PlainText;
 
 /**
@@ -16,19 +18,18 @@ import dev.pghaadvisor.yaml.PlainText;
  */
 public record LogicalSlot(String name, String database, String plugin) {
 
-	private static final String VALID = "a slot and its database, such as debezium app";
+	private static final Message VALID = Message.of("valid.slot");
 
 	/** The output plugins that come with PostgreSQL. */
 	private static final List<String> PLUGINS = List.of("pgoutput", "test_decoding");
 
 	public LogicalSlot {
 		if (!name.matches("[a-z_][a-z0-9_]{0,62}")) {
-			throw new FieldLines.Refusal(Shown.of(name) + " can't be a slot's name",
-					"up to 63 lower-case letters, digits and underscores, starting with a letter");
+			throw new FieldLines.Refusal(Message.of("field.slots.name", Shown.of(name)), Message.of("valid.slot-name"));
 		}
 		if (!PLUGINS.contains(plugin)) {
-			throw new FieldLines.Refusal("The plugin " + Shown.of(plugin) + " isn't installed",
-					"one of " + String.join(", ", PLUGINS));
+			throw new FieldLines.Refusal(Message.of("field.slots.plugin", Shown.of(plugin)),
+					Message.of("valid.one-of", String.join(", ", PLUGINS)));
 		}
 	}
 
@@ -43,18 +44,18 @@ public record LogicalSlot(String name, String database, String plugin) {
 		return FieldLines.read(reader, field, 16, VALID, (line) -> {
 			List<String> words = Typed.list(line).stream().map(PlainText::of).toList();
 			if (words.isEmpty() || words.size() > 3) {
-				throw new IllegalArgumentException("A line has a name, a database and optionally a plugin");
+				throw new InvalidInputException(Message.of("field.slots.words"));
 			}
 			LogicalSlot slot = new LogicalSlot(words.get(0),
 					(words.size() > 1) ? words.get(1) : databases.iterator().next(),
 					(words.size() > 2) ? words.get(2) : PLUGINS.get(0));
 			if (!databases.contains(slot.database)) {
-				throw new FieldLines.Refusal("The cluster has no database " + Shown.of(slot.database),
-						"one of " + String.join(", ", databases));
+				throw new FieldLines.Refusal(Message.of("field.slots.no-database", Shown.of(slot.database)),
+						Message.of("valid.one-of", String.join(", ", databases)));
 			}
 			if (!taken.add(slot.name)) {
-				throw new FieldLines.Refusal("A host or another slot already uses the name " + slot.name,
-						"a unique name");
+				throw new FieldLines.Refusal(Message.of("field.slots.taken", slot.name),
+						Message.of("valid.unique-name"));
 			}
 			return slot;
 		});

@@ -8,28 +8,30 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.yaml.PlainText;
 import org.jspecify.annotations.Nullable;
 
 /** A kind of quantity, with the units that it accepts. */
 enum Measure {
 
-	COUNT("", "", 1, 0),
+	COUNT("valid.number", "", 1, 0),
 
-	CORES("", "v?cpus?|cores?", 1, 0),
+	CORES("valid.number", "v?cpus?|cores?", 1, 0),
 
-	SECONDS("", "s|secs?|seconds?", 1, 0),
+	SECONDS("valid.number", "s|secs?|seconds?", 1, 0),
 
-	DAYS("", "d|days?|tage?", 1, 0),
+	DAYS("valid.number", "d|days?|tage?", 1, 0),
 
 	/** Accepts the output of {@code free} and {@code df}. GB is read as GiB. */
-	GIB(" GB", "[kmgt](i?b|i|bytes?)?|(kilo|mega|giga|tera)bytes?", 1024, 2),
+	GIB("valid.number.gb", "[kmgt](i?b|i|bytes?)?|(kilo|mega|giga|tera)bytes?", 1024, 2),
 
 	/** An amount of data, which is rounded up so that it fits. */
-	DATA(GIB.name, GIB.units.pattern(), GIB.step, GIB.own),
+	DATA(GIB.range, GIB.units.pattern(), GIB.step, GIB.own),
 
 	/** Accepts the output of {@code ethtool}. */
-	MBIT(" Mbit/s", "[kmg](b|bits?|be)?(/s|ps)?|(kilo|mega|giga)bits?(/s)?", 1000, 1);
+	MBIT("valid.number.mbit", "[kmg](b|bits?|be)?(/s|ps)?|(kilo|mega|giga)bits?(/s)?", 1000, 1);
 
 	private static final String PREFIXES = "kmgt";
 
@@ -45,7 +47,7 @@ enum Measure {
 
 	private static final Pattern BYTES = Pattern.compile("[KMGkmg]i?B(/s|ps)?");
 
-	private final String name;
+	private final String range;
 
 	private final Pattern units;
 
@@ -54,19 +56,20 @@ enum Measure {
 	private final int own;
 
 	/**
+	 * @param range the key of the text that states the range and the unit
 	 * @param step the factor between adjacent unit prefixes
 	 * @param own index of the target unit's prefix in {@link #PREFIXES}
 	 */
-	Measure(String name, String units, int step, int own) {
-		this.name = name;
+	Measure(String range, String units, int step, int own) {
+		this.range = range;
 		this.units = Pattern.compile(units);
 		this.step = step;
 		this.own = own;
 	}
 
 	/** Describes valid input. */
-	String valid(int most) {
-		return "a whole number from 1 to " + most + (this.name.isEmpty() ? "" : ", in" + this.name);
+	Message valid(int most) {
+		return Message.of(this.range, most);
 	}
 
 	/**
@@ -83,27 +86,26 @@ enum Measure {
 			value = BigDecimal.valueOf(number.doubleValue());
 		}
 		else {
-			throw new IllegalArgumentException("The value must be a number, not " + Shown.kind(given));
+			throw new InvalidInputException(Message.of("input.not-number", Shown.kind(given)));
 		}
 		// Round down: free shows 31.2 GiB on a host with 32 GiB.
 		BigDecimal whole = value.setScale(0, (this == DATA) ? RoundingMode.UP : RoundingMode.DOWN);
 		if (whole.signum() <= 0 || whole.compareTo(BigDecimal.valueOf(most)) > 0) {
-			throw new IllegalArgumentException(Shown.of(given.toString()) + " is out of range");
+			throw new InvalidInputException(Message.of("invalid.range", Shown.of(given.toString())));
 		}
 		if (this != GIB && this != DATA && whole.compareTo(value) != 0) {
-			throw new IllegalArgumentException(Shown.of(given.toString()) + " is not a whole number");
+			throw new InvalidInputException(Message.of("invalid.whole-number", Shown.of(given.toString())));
 		}
 		return whole.intValueExact();
 	}
 
 	private BigDecimal read(String text) {
 		if (AMBIGUOUS.matcher(text).matches()) {
-			throw new IllegalArgumentException(
-					Shown.of(text) + " could contain a decimal point or a thousands separator");
+			throw new InvalidInputException(Message.of("input.separator", Shown.of(text)));
 		}
 		Matcher quantity = QUANTITY.matcher(text);
 		if (!quantity.matches()) {
-			throw new IllegalArgumentException(Shown.of(text) + " is not a number");
+			throw new InvalidInputException(Message.of("invalid.number", Shown.of(text)));
 		}
 		String fraction = (quantity.group(2) != null) ? quantity.group(2).replace(',', '.') : "";
 		BigDecimal number = new BigDecimal(quantity.group(1).replaceAll("[^0-9]", "") + fraction);
@@ -113,10 +115,10 @@ enum Measure {
 	private BigDecimal converted(BigDecimal number, String unit, String text) {
 		String lower = unit.toLowerCase(Locale.ROOT);
 		if (this == MBIT && BYTES.matcher(unit).matches()) {
-			throw new IllegalArgumentException(Shown.of(text) + " could mean bits or bytes");
+			throw new InvalidInputException(Message.of("input.bits-or-bytes", Shown.of(text)));
 		}
 		if (!this.units.matcher(lower).matches()) {
-			throw new IllegalArgumentException(Shown.of(text) + " has the wrong unit");
+			throw new InvalidInputException(Message.of("input.unit", Shown.of(text)));
 		}
 		return (this.step == 1) ? number : number.multiply(
 				BigDecimal.valueOf(this.step).pow(PREFIXES.indexOf(lower.charAt(0)) - this.own, MathContext.DECIMAL64));

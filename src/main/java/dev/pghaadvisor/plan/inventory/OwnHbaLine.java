@@ -6,6 +6,8 @@ import java.util.List;
 import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record OwnHbaLine(String text, @Nullable Cidr from) {
 
-	static final String VALID = "a line such as hostssl app reporter 192.0.2.0/25 scram-sha-256";
+	static final Message VALID = Message.of("valid.hba");
 
 	static List<OwnHbaLine> read(InventoryReader reader, InventoryField<List<OwnHbaLine>> field) {
 		boolean authority = reader.get(InventoryFields.POSTGRESQL_SETTINGS)
@@ -32,8 +34,7 @@ public record OwnHbaLine(String text, @Nullable Cidr from) {
 
 	private static OwnHbaLine parse(String line, boolean authority) {
 		if (line.matches("(?i).*(passwd|secrets?) *=.*")) {
-			throw new FieldLines.Refusal("This line contains a password, which reports would show",
-					"a line without a password");
+			throw new FieldLines.Refusal(Message.of("field.hba.password"), Message.of("valid.hba.no-password"));
 		}
 		List<String> words = new ArrayList<>(HbaSyntax.words(line));
 		boolean local = words.get(0).equals("local");
@@ -46,7 +47,7 @@ public record OwnHbaLine(String text, @Nullable Cidr from) {
 				|| words.get(1).length() + words.get(2).length() > 300
 				|| !HbaSyntax.NAMES.matcher(words.get(1)).matches()
 				|| !HbaSyntax.NAMES.matcher(words.get(2)).matches()) {
-			throw new IllegalArgumentException("This isn't a line for pg_hba.conf");
+			throw new InvalidInputException(Message.of("field.hba.no-line"));
 		}
 		Cidr from = local ? null : subnet(words.get(3));
 		if (from != null) {
@@ -64,41 +65,38 @@ public record OwnHbaLine(String text, @Nullable Cidr from) {
 			return Cidr.parseOrHost(address);
 		}
 		catch (IllegalArgumentException ex) {
-			throw new FieldLines.Refusal(String.valueOf(ex.getMessage()),
-					"an IPv4 subnet, which the firewall will open");
+			throw new FieldLines.Refusal(InvalidInputException.reasonOf(ex), Message.of("valid.hba.subnet"));
 		}
 	}
 
 	private static void checkMethod(String type, String method, List<String> options, boolean authority) {
 		if (method.equals("reject")) {
-			throw new FieldLines.Refusal("The generated lines come first, so this line couldn't keep a client out",
-					"narrower subnets for your applications and roles instead");
+			throw new FieldLines.Refusal(Message.of("field.hba.reject"), Message.of("valid.hba.narrower"));
 		}
 		String known = HbaSyntax.METHODS.get(method);
 		if (known == null) {
 			throw new FieldLines.Refusal(
-					method.equals("trust") ? "With trust, anyone could log in without a password"
-							: "The method " + Shown.of(method) + " isn't supported",
-					"one of " + String.join(", ", HbaSyntax.METHODS.keySet()));
+					method.equals("trust") ? Message.of("field.hba.trust")
+							: Message.of("field.hba.method", Shown.of(method)),
+					Message.of("valid.one-of", String.join(", ", HbaSyntax.METHODS.keySet())));
 		}
 		if (!HbaSyntax.fits(type, method)) {
-			throw new FieldLines.Refusal("%s doesn't work with %s".formatted(method, type), "another method");
+			throw new FieldLines.Refusal(Message.of("field.hba.unfit", method, type),
+					Message.of("valid.hba.other-method"));
 		}
 		options.stream()
 			.filter((option) -> !option.matches(known + "|clientcert=verify-full"))
 			.findFirst()
 			.ifPresent((option) -> {
-				throw new FieldLines.Refusal("The option " + Shown.of(option.replaceFirst("=.*", ""))
-						+ " isn't supported with this method or value", "the line without it");
+				throw new FieldLines.Refusal(Message.of("field.hba.option", Shown.of(option.replaceFirst("=.*", ""))),
+						Message.of("valid.hba.no-option"));
 			});
 		String all = String.join(" ", options);
 		if (HbaSyntax.needsCertificate(method, all) && !(authority && type.equals("hostssl"))) {
-			throw new FieldLines.Refusal("Client certificates need hostssl and a CA",
-					"a hostssl line, and ssl_ca_file among your PostgreSQL settings");
+			throw new FieldLines.Refusal(Message.of("field.hba.certificates"), Message.of("valid.hba.certificates"));
 		}
 		if (method.equals("ldap") && HbaSyntax.isBadLdap(all)) {
-			throw new FieldLines.Refusal("These LDAP options are incomplete or exclude each other",
-					"ldapserver, and either ldapbasedn or ldapprefix and ldapsuffix");
+			throw new FieldLines.Refusal(Message.of("field.hba.ldap"), Message.of("valid.hba.ldap"));
 		}
 	}
 

@@ -6,6 +6,8 @@ import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Layer;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /**
  * A PostgreSQL setting that the user chose.
@@ -29,8 +31,7 @@ public record OwnSetting(String name, String value) {
 			.anyMatch((one) -> Character.isISOControl(one) || Character.getType(one) == Character.FORMAT
 					|| Character.getType(one) == Character.SURROGATE || one == 0x2028 || one == 0x2029
 					|| one >= 0xfffe && one <= 0xffff)) {
-			throw new IllegalArgumentException(
-					"The value of " + name + " contains a line break or an invisible character");
+			throw new InvalidInputException(Message.of("field.settings.invisible", name));
 		}
 	}
 
@@ -43,7 +44,7 @@ public record OwnSetting(String name, String value) {
 	 * in etcd, and is gone as soon as its line is.
 	 */
 	public Setting setting() {
-		return new Setting(this.name, this.value, "You chose this value.",
+		return new Setting(this.name, this.value, Message.of("field.settings.because").english(),
 				PostgresSettings.ONLY_IN_DCS.contains(this.name) ? Scope.DCS : Scope.LOCAL, Layer.USER);
 	}
 

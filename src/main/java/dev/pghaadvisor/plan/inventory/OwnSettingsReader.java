@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 
 import dev.pghaadvisor.plan.settings.KnownSetting;
 import dev.pghaadvisor.questionnaire.Shown;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.yaml.Nearest;
 import dev.pghaadvisor.yaml.PlainText;
 
@@ -35,9 +36,9 @@ final class OwnSettingsReader {
 
 	private static final int LONGEST = 500;
 
-	private static final String VALID = "one setting per line, such as work_mem = 32MB";
+	private static final Message VALID = Message.of("valid.setting");
 
-	private static final String WITHOUT = "your settings without this one";
+	private static final Message WITHOUT = Message.of("valid.without-setting");
 
 	/** Also matches YAML's colon and SQL's ALTER SYSTEM. */
 	private static final Pattern LINE = Pattern
@@ -69,7 +70,7 @@ final class OwnSettingsReader {
 
 	private List<OwnSetting> entries(String field, Map<?, ?> map) {
 		if (map.size() > MOST) {
-			this.reader.errors().add(field, "This is too long", "up to " + MOST + " settings");
+			this.reader.errors().add(field, Message.of("invalid.too-long"), Message.of("valid.settings", MOST));
 			return List.of();
 		}
 		List<OwnSetting> settings = new ArrayList<>();
@@ -77,15 +78,17 @@ final class OwnSettingsReader {
 			String name = String.valueOf(key);
 			try {
 				if (value == null || value instanceof Map || value instanceof List) {
-					throw new FieldLines.Refusal("The value must be text, not " + Shown.kind(value), "a single value");
+					throw new FieldLines.Refusal(Message.of("input.not-text", Shown.kind(value)),
+							Message.of("valid.single-value"));
 				}
 				settings.add(setting(name, (value instanceof Double number && Double.isFinite(number))
 						? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString() : value.toString()));
 			}
 			catch (IllegalArgumentException ex) {
 				this.reader.errors()
-					.add(name.matches("[\\w.]{1,80}") ? field + "." + name : field, String.valueOf(ex.getMessage()),
-							(ex instanceof FieldLines.Refusal refusal) ? refusal.valid() : "a value on one line");
+					.add(name.matches("[\\w.]{1,80}") ? field + "." + name : field, InvalidInputException.reasonOf(ex),
+							(ex instanceof FieldLines.Refusal refusal) ? refusal.valid()
+									: Message.of("valid.one-line"));
 			}
 		});
 		return settings;
@@ -94,12 +97,11 @@ final class OwnSettingsReader {
 	private OwnSetting line(String line) {
 		Matcher parts = LINE.matcher(line.replaceAll("[\\u2018\\u2019]", "'"));
 		if (!parts.matches() || parts.group(2).isEmpty()) {
-			throw new IllegalArgumentException("This line has no value");
+			throw new InvalidInputException(Message.of("field.settings.no-value"));
 		}
 		Matcher quoted = QUOTED.matcher(parts.group(2));
 		if (!quoted.matches() && parts.group(2).matches("['\"].*")) {
-			throw new FieldLines.Refusal("The quotes don't enclose the whole value",
-					"the value between two single quotes");
+			throw new FieldLines.Refusal(Message.of("field.settings.quotes"), Message.of("valid.quoted"));
 		}
 		return setting(parts.group(1),
 				!quoted.matches() ? parts.group(2).replaceFirst("#.*", "").strip().replaceFirst(";$", "")
@@ -112,25 +114,28 @@ final class OwnSettingsReader {
 		Optional<KnownSetting> known = CUSTOM.matcher(name).matches() ? Optional.empty() : Optional.of(known(name));
 		refuseOwned(name);
 		if (value.length() > LONGEST) {
-			throw new FieldLines.Refusal("The value of " + name + " is too long", "up to " + LONGEST + " characters");
+			throw new FieldLines.Refusal(Message.of("field.settings.too-long", name),
+					Message.of("valid.characters", LONGEST));
 		}
 		if (name.matches(".*[.].*(password|secret|token).*") && value.length() > 5
 				|| value.matches("(?i).*(password|passwd|secret[a-z_]*)=.*")) {
-			throw new FieldLines.Refusal(name + " seems to contain a password, which reports would show", WITHOUT);
+			throw new FieldLines.Refusal(Message.of("field.settings.password", name), WITHOUT);
 		}
 		if (!this.seen.add(name)) {
-			throw new FieldLines.Refusal(name + " is set twice", "each setting once");
+			throw new FieldLines.Refusal(Message.of("field.settings.twice", name),
+					Message.of("valid.each-setting-once"));
 		}
-		String read = known.isEmpty() ? value : known.get()
-			.read(known.get().type().equals("string") ? value : PlainText.of(value))
-			.orElseThrow(() -> new FieldLines.Refusal(name + " can't be " + Shown.of(value), known.get().valid()));
+		String read = known.isEmpty() ? value
+				: known.get()
+					.read(known.get().type().equals("string") ? value : PlainText.of(value))
+					.orElseThrow(() -> new FieldLines.Refusal(Message.of("field.settings.value", name, Shown.of(value)),
+							Message.plain(known.get().valid())));
 		if (name.equals("wal_level") && !read.equals("logical")
 				&& (read.equals("minimal") || !this.reader.get(InventoryFields.LOGICAL_SLOTS).isEmpty())) {
-			throw new FieldLines.Refusal("This wal_level is too low for the replicas or the logical slots", WITHOUT);
+			throw new FieldLines.Refusal(Message.of("field.settings.wal-level"), WITHOUT);
 		}
 		if (name.equals("huge_pages") && read.equals("on")) {
-			throw new FieldLines.Refusal("With huge_pages = on, PostgreSQL doesn't start if one page is missing",
-					"try, which also reserves the pages");
+			throw new FieldLines.Refusal(Message.of("field.settings.huge-pages"), Message.of("valid.huge-pages"));
 		}
 		return new OwnSetting(name, read);
 	}
@@ -142,22 +147,21 @@ final class OwnSettingsReader {
 			.filter((one) -> one.name().equals(name))
 			.findFirst()
 			.orElseThrow(() -> new FieldLines.Refusal(
-					"PostgreSQL %d has no setting %s. The closest match is %s".formatted(version, Shown.of(name),
+					Message.of("field.settings.unknown", version, Shown.of(name),
 							Nearest.of(name, all.stream().map(KnownSetting::name).toList())),
-					"a name from pg_settings"));
+					Message.of("valid.setting-name")));
 	}
 
 	private void refuseOwned(String name) {
 		if (OwnSetting.isPatronis(name)) {
-			throw new FieldLines.Refusal("Patroni manages " + name,
-					name.equals("recovery_min_apply_delay") ? Messages.text("field.delay.enter") : WITHOUT);
+			throw new FieldLines.Refusal(Message.of("field.settings.patroni", name),
+					name.equals("recovery_min_apply_delay") ? Message.of("field.delay.enter") : WITHOUT);
 		}
 		if (name.equals("shared_preload_libraries")) {
-			throw new FieldLines.Refusal("Preloaded libraries also need their packages",
-					"them as preloadLibraries, and answer extensions: preloaded");
+			throw new FieldLines.Refusal(Message.of("field.settings.libraries"), Message.of("valid.preload"));
 		}
 		if (OURS.contains(name) || name.startsWith("archive_") && this.reader.shape().addOns().backedUp()) {
-			throw new FieldLines.Refusal("The cluster's files or forecasts depend on " + name, WITHOUT);
+			throw new FieldLines.Refusal(Message.of("field.settings.ours", name), WITHOUT);
 		}
 	}
 

@@ -3,13 +3,13 @@ package dev.pghaadvisor.plan.inventory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
 
 import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 /**
  * The load balancer's health check settings.
@@ -45,13 +45,15 @@ public record Probes(int intervalSeconds, int threshold, List<Cidr> networks) {
 	 * Returns a form hint based on the provider's documentation, which is cited in that
 	 * provider's rule.
 	 */
-	static String hint(Balancer balancer) {
+	static Message hint(Balancer balancer) {
 		if (balancer.between()) {
-			return Messages.text("field.balancer-subnets");
+			return Message.of("field.balancer-subnets");
 		}
-		return "Leave this empty. Probes from "
-				+ balancer.probeSources().stream().map(Cidr::toString).collect(Collectors.joining(" and "))
-				+ " are always allowed.";
+		Optional<Object> sources = balancer.probeSources()
+			.stream()
+			.map(Object.class::cast)
+			.reduce((some, next) -> Message.of("effect.both", some, next));
+		return Message.of("field.balancer-subnets.built-in", sources.orElse(""));
 	}
 
 	/** Lets the user's own load balancer probe every second, as HAProxy does. */

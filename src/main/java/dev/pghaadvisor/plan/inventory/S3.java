@@ -8,7 +8,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /** The endpoint, bucket and region types for S3-compatible storage. */
 public final class S3 {
@@ -24,7 +27,7 @@ public final class S3 {
 	 */
 	public record Endpoint(String host, int port) {
 
-		static final String VALID = "a host name with an optional port but no bucket name, such as s3.example.org:9000";
+		static final Message VALID = Message.of("valid.s3-endpoint");
 
 		private static final int HTTPS = 443;
 
@@ -45,13 +48,10 @@ public final class S3 {
 
 		private static final Pattern NUMERIC = Pattern.compile("[0-9.]+");
 
-		private static final Pattern IPV4 = Pattern
-			.compile("(?:(?:25[0-5]|(?:2[0-4]|1[0-9]|[1-9])?[0-9])(?:[.]|$)){4}");
-
 		public Endpoint {
-			boolean impossible = NUMERIC.matcher(host).matches() && !IPV4.matcher(host).matches();
+			boolean impossible = NUMERIC.matcher(host).matches() && !Ipv4Address.isOne(host);
 			if (!HOST.matcher(host).matches() || impossible || port < 1 || port > 0xFFFF) {
-				throw new IllegalArgumentException(Shown.of(host + ":" + port) + " is not a valid S3 endpoint");
+				throw new InvalidInputException(Message.of("invalid.s3-endpoint", Shown.of(host + ":" + port)));
 			}
 		}
 
@@ -59,9 +59,8 @@ public final class S3 {
 			String lower = text.toLowerCase(Locale.ROOT);
 			Matcher url = URL.matcher(lower);
 			if (!url.matches()) {
-				throw new IllegalArgumentException(lower.startsWith("http://")
-						? "The generated files need HTTPS, so turn on TLS on the storage first"
-						: Shown.of(text) + " is not a valid S3 endpoint");
+				throw new InvalidInputException(lower.startsWith("http://") ? Message.of("s3.needs-https")
+						: Message.of("invalid.s3-endpoint", Shown.of(text)));
 			}
 			return new Endpoint(url.group(1), (url.group(2) != null) ? Integer.parseInt(url.group(2)) : HTTPS);
 		}
@@ -110,11 +109,11 @@ public final class S3 {
 	 */
 	public record Bucket(String value) {
 
-		static final String VALID = "a bucket name of 3 to 63 letters, digits, dots or hyphens, without a path";
+		static final Message VALID = Message.of("valid.bucket");
 
 		public Bucket {
 			if (!value.matches("(?!.*[.][.])[A-Za-z0-9][A-Za-z0-9._-]{1,61}[A-Za-z0-9]")) {
-				throw new IllegalArgumentException(Shown.of(value) + " is not a valid bucket name");
+				throw new InvalidInputException(Message.of("invalid.bucket", Shown.of(value)));
 			}
 		}
 
@@ -133,11 +132,11 @@ public final class S3 {
 	/** The region that requests are signed for. */
 	public record Region(String value) {
 
-		static final String VALID = "a region code, such as eu-central-1";
+		static final Message VALID = Message.of("valid.region");
 
 		public Region {
 			if (!value.matches("[A-Za-z][A-Za-z0-9_-]{0,62}")) {
-				throw new IllegalArgumentException(Shown.of(value) + " is not a valid region");
+				throw new InvalidInputException(Message.of("invalid.region", Shown.of(value)));
 			}
 		}
 

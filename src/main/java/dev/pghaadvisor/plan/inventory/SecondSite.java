@@ -19,6 +19,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.StandbySize;
 import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.text.Message;
 
 import org.springframework.util.ConcurrentLruCache;
 import org.springframework.util.function.SingletonSupplier;
@@ -176,8 +177,7 @@ final class SecondSite {
 		if (site.shape().entry() == ClientAccess.KEEPALIVED) {
 			Optional<Vip> second = inventory.find(InventoryFields.STANDBY_VIP);
 			if (second.isEmpty() || !taken.add(second.get().address().value())) {
-				errors.add(vip, "The standby needs its own virtual IP",
-						"an unused address in the standby hosts' subnet");
+				errors.add(vip, Message.of("standby.no-vip"), Message.of("valid.standby-vip"));
 			}
 		}
 		// A member with another member's name could confirm synchronous commits in its
@@ -187,19 +187,16 @@ final class SecondSite {
 		for (int index = 0; index < hosts.size(); index++) {
 			HostEntry host = hosts.get(index);
 			if (!(taken.add(host.name().slot()) && taken.add(host.address().value()) && taken.add(host.sshTarget()))) {
-				errors.add(InventoryFields.STANDBY_HOSTS.id() + "[" + index + "]",
-						"This name or address is already in use",
-						"a name and an address that no other host of either cluster has");
+				errors.add(InventoryFields.STANDBY_HOSTS.id() + "[" + index + "]", Message.of("standby.taken"),
+						Message.of("valid.standby-host"));
 			}
 		}
 		if (errors.all().isEmpty()) {
 			List<InputError> found = new ArrayList<>();
 			new InventoryChecks(site.shape(), subnets, found).check(site.inventory());
 			found.forEach((error) -> errors.all()
-				.add(new InputError(
-						error.field().equals("vip") ? vip
-								: error.field().replaceFirst("^hosts(\\[[0-9]+]).*", "standbyHosts$1"),
-						error.message(), error.valid())));
+				.add(error.at(error.field().equals("vip") ? vip
+						: error.field().replaceFirst("^hosts(\\[[0-9]+]).*", "standbyHosts$1"))));
 		}
 	}
 

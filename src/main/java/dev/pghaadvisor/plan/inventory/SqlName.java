@@ -5,6 +5,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Name of a database or role. The name is quoted in SQL, but needs no quotes in {@code
@@ -14,7 +16,7 @@ import dev.pghaadvisor.questionnaire.Shown;
  */
 public record SqlName(String value) {
 
-	static final String VALID = "up to 63 letters, digits, underscores or hyphens, starting with a letter, such as app";
+	static final Message VALID = Message.of("valid.sql-name");
 
 	private static final Pattern PATTERN = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,62}");
 
@@ -50,18 +52,18 @@ public record SqlName(String value) {
 	 */
 	public SqlName {
 		if (!PATTERN.matcher(value).matches()) {
-			throw new IllegalArgumentException(Shown.of(value) + " is not a valid database or role name");
+			throw new InvalidInputException(Message.of("invalid.sql-name", Shown.of(value)));
 		}
 		// Programs other than PostgreSQL might ignore case.
 		String lower = value.toLowerCase(Locale.ROOT);
 		if (lower.startsWith("pg_")) {
-			throw new IllegalArgumentException(Shown.of(value) + " starts with pg_, which PostgreSQL reserves");
+			throw new InvalidInputException(Message.of("input.pg-prefix", Shown.of(value)));
 		}
 		if (TAKEN.contains(lower)) {
-			throw new IllegalArgumentException(Shown.of(value) + " is used by the cluster itself");
+			throw new InvalidInputException(Message.of("input.own-name", Shown.of(value)));
 		}
 		if (KEYWORDS.contains(lower) || RESERVED.contains(lower)) {
-			throw new IllegalArgumentException(Shown.of(value) + " is a reserved word");
+			throw new InvalidInputException(Message.of("input.reserved-word", Shown.of(value)));
 		}
 	}
 

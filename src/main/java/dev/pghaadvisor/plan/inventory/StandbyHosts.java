@@ -19,7 +19,8 @@ import dev.pghaadvisor.plan.shape.StandbySize;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Typed;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /** Reads and writes the lines that list a second site's hosts. */
 public final class StandbyHosts {
@@ -34,7 +35,7 @@ public final class StandbyHosts {
 	private static final List<InventoryField<?>> OPTIONS = List.of(InventoryFields.HOST_SSH_ADDRESS,
 			InventoryFields.HOST_SSH_PORT, InventoryFields.HOST_SSH_USER, InventoryFields.HOST_INTERFACE);
 
-	private static final String VALID = "a name and an address, such as pg4 198.51.100.11";
+	private static final Message VALID = Message.of("valid.standby-line");
 
 	private static final Pattern MORE_ROLES = Pattern.compile("(?i)[ ,+]+(?=(postgresql|etcd|haproxy|pgbackrest)\\b)");
 
@@ -48,8 +49,7 @@ public final class StandbyHosts {
 			return List.of();
 		}
 		Optional<InputError> refusal = refusal(reader.shape(), hosts, reader.isBuilt());
-		refusal.ifPresent(
-				(error) -> reader.errors().all().add(new InputError(field.id(), error.message(), error.valid())));
+		refusal.ifPresent((error) -> reader.errors().all().add(error.at(field.id())));
 		return refusal.isPresent() ? List.of() : hosts;
 	}
 
@@ -60,31 +60,32 @@ public final class StandbyHosts {
 		boolean guessed = hosts.get(0).find(ROLES) == null && hosts.size() > 1
 				&& hosts.size() != first.nodes().hosts() + (first.addOns().backupHost() ? 1 : 0);
 		if (roles.isEmpty() || running && guessed) {
-			return error("roles");
+			return error("standby.roles", "standby.roles.enter");
 		}
 		List<Set<Role>> members = roles.stream().filter((host) -> !host.equals(BACKUP)).toList();
 		if (roles.size() - members.size() > (first.addOns().backupHost() ? 1 : 0)) {
-			return error("backup-hosts");
+			return error("standby.backup-hosts", "standby.backup-hosts.enter");
 		}
 		if (members.stream().noneMatch((host) -> host.contains(Role.POSTGRESQL))) {
-			return error("layout");
+			return error("standby.layout", "standby.layout.enter");
 		}
 		Nodes nodes = new Nodes(members);
 		if (nodes.equals(first.nodes()) || nodes.equals(Footprint.SIMPLE_1.nodes())) {
 			return Optional.empty();
 		}
 		if (first.single()) {
-			return error("one-server");
+			return error("standby.one-server", "standby.one-server.enter");
 		}
 		if (nodes.single() || nodes.etcdMembers() < 3) {
-			return error("layout");
+			return error("standby.layout", "standby.layout.enter");
 		}
-		return nodes.unsafe().or(() -> (nodes.design() != first.design()) ? error("design") : Optional.empty());
+		return nodes.unsafe()
+			.or(() -> (nodes.design() != first.design()) ? error("standby.design", "standby.design.enter")
+					: Optional.empty());
 	}
 
-	private static Optional<InputError> error(String key) {
-		return Optional.of(new InputError("", Messages.text("standby." + key),
-				List.of(Messages.text("standby." + key + ".enter"))));
+	private static Optional<InputError> error(String reason, String valid) {
+		return Optional.of(new InputError("", Message.of(reason), List.of(Message.of(valid))));
 	}
 
 	/** Each host's roles, or nothing if the lines leave them open. */
@@ -127,7 +128,7 @@ public final class StandbyHosts {
 			return roles.isEmpty() ? with(host, BACKUP) : roles.get(0).isEmpty() ? host : with(host, roles.get(0));
 		}
 		catch (InvalidInventoryException ex) {
-			throw new FieldLines.Refusal(ex.errors().get(0).message(), String.join(", ", ex.errors().get(0).valid()));
+			throw new FieldLines.Refusal(ex.errors().get(0).reason(), ex.errors().get(0).choices());
 		}
 	}
 
@@ -153,19 +154,20 @@ public final class StandbyHosts {
 				.toList();
 		}
 		if (words.size() < 2) {
-			throw new IllegalArgumentException(Shown.of(line) + " isn't a name and an address");
+			throw new InvalidInputException(Message.of("standby.no-host", Shown.of(line)));
 		}
 		Map<String, String> fields = new HashMap<>(Map.of("name", words.get(0), "address", words.get(1)));
 		for (String word : words.subList(2, words.size())) {
 			String[] option = word.split("=", 2);
 			if (option.length < 2 || !option[0].equals(ROLES.id())
 					&& OPTIONS.stream().noneMatch((known) -> known.id().equals(option[0]))) {
-				throw new FieldLines.Refusal(Shown.of(word) + " isn't an option", Messages.text("standby.options"));
+				throw new FieldLines.Refusal(Message.of("standby.no-option", Shown.of(word)),
+						Message.of("standby.options"));
 			}
 			fields.put(option[0], option[1]);
 		}
 		if (StatedRoles.sharesBackups(fields)) {
-			throw new FieldLines.Refusal(Messages.text("backups.two-sites"), Messages.text("standby.roles.enter"));
+			throw new FieldLines.Refusal(Message.of("backups.two-sites"), Message.of("standby.roles.enter"));
 		}
 		return fields;
 	}

@@ -18,7 +18,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Typed;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.yaml.Nearest;
 import dev.pghaadvisor.yaml.PlainText;
 import org.jspecify.annotations.Nullable;
@@ -75,8 +75,8 @@ public record StatedRoles(List<Set<Role>> hosts, Map<String, Object> inventory) 
 					.ifPresent((value) -> inventory.put(ofCluster.id(), value)));
 			}
 			else if (!roles.isEmpty() && Collections.disjoint(roles, Nodes.ASSIGNED)) {
-				errors.add(new InputError(field, "Keepalived and PgBouncer only run beside PostgreSQL or HAProxy",
-						List.of("postgresql, etcd or haproxy")));
+				errors.add(new InputError(field, Message.of("hosts.helper-alone"),
+						List.of(Message.of("valid.main-role"))));
 			}
 			else {
 				roles.retainAll(Nodes.ASSIGNED);
@@ -91,7 +91,7 @@ public record StatedRoles(List<Set<Role>> hosts, Map<String, Object> inventory) 
 	}
 
 	private static InputError refusal(String field, String key) {
-		return new InputError(field, Messages.text(key), List.of(Messages.text("backups.roles")));
+		return new InputError(field, Message.of(key), List.of(Message.of("backups.roles")));
 	}
 
 	/**
@@ -109,9 +109,8 @@ public record StatedRoles(List<Set<Role>> hosts, Map<String, Object> inventory) 
 			String word = PlainText.of(typed).toLowerCase(Locale.ROOT);
 			Role role = VALID.contains(word) ? Role.values()[VALID.indexOf(word)] : SYNONYMS.get(word);
 			if (role == null) {
-				errors.add(new InputError(field,
-						"There is no role " + Shown.of(word) + ". The closest match is " + Nearest.of(word, VALID),
-						VALID));
+				errors.add(InputError.among(field,
+						Message.of("hosts.unknown-role", Shown.of(word), Nearest.of(word, VALID)), VALID));
 				break;
 			}
 			roles.add(role);

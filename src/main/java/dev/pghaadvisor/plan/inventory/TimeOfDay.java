@@ -6,11 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /** Parses a time of day in common formats, such as 02:00, 2.30, 14:00:00 or 2 am. */
 final class TimeOfDay {
 
-	static final String VALID = "a time of day, such as 02:00";
+	static final Message VALID = Message.of("valid.time");
 
 	private static final Pattern TIME = Pattern
 		.compile("([01]?[0-9]|2[0-3])(?:[:.]([0-5][0-9])(?::00)?)? ?(?:([ap])[.]?m[.]?|h|uhr)?");
@@ -21,7 +23,7 @@ final class TimeOfDay {
 	static LocalTime parse(String text) {
 		Matcher time = TIME.matcher(text.toLowerCase(Locale.ROOT));
 		if (!time.matches() || (time.group(3) != null && Integer.parseInt(time.group(1)) > 12)) {
-			throw new IllegalArgumentException(Shown.of(text) + " is not a valid time of day");
+			throw new InvalidInputException(Message.of("invalid.time", Shown.of(text)));
 		}
 		int hour = Integer.parseInt(time.group(1));
 		if (time.group(3) != null) {

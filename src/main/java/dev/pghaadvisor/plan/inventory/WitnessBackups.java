@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.yaml.PlainText;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +81,7 @@ public final class WitnessBackups {
 	}
 
 	private static void refuse(FieldErrors errors, String key) {
-		errors.add(InventoryFields.BACKUP_HOST_ADDRESS.id(), Messages.text(key), Messages.text("backups.elsewhere"));
+		errors.add(InventoryFields.BACKUP_HOST_ADDRESS.id(), Message.of(key), Message.of("backups.elsewhere"));
 	}
 
 }

@@ -7,7 +7,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import dev.pghaadvisor.questionnaire.Shown;
-import dev.pghaadvisor.questionnaire.Typed;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
+import org.apache.commons.net.util.SubnetUtils;
+import org.apache.commons.net.util.SubnetUtils.SubnetInfo;
 
 /**
  * An IPv4 network.
@@ -18,28 +21,29 @@ import dev.pghaadvisor.questionnaire.Typed;
  */
 public record Cidr(Ipv4Address network, int prefix) {
 
-	public static final String VALID = "an IPv4 subnet with a prefix of 8 to 32, such as 192.0.2.0/24";
+	public static final Message VALID = Message.of("valid.subnet");
 
 	private static final int SHORTEST = 8;
 
 	private static final Pattern PREFIX = Pattern.compile("[1-9]?[0-9]");
+
+	private static final Pattern COMMAS = Pattern.compile("[0-9]{1,3}(,[0-9]{1,3}){3}(/[0-9]{1,2})?");
 
 	/**
 	 * @throws IllegalArgumentException if the prefix is out of range or host bits are set
 	 */
 	public Cidr {
 		if (prefix == 0) {
-			throw new IllegalArgumentException("\"" + network + "/0\" would allow access from the whole internet");
+			throw new InvalidInputException(Message.of("input.whole-internet", network));
 		}
 		if (prefix < SHORTEST || prefix > 32) {
-			throw new IllegalArgumentException("The prefix /" + prefix + " is out of range");
+			throw new InvalidInputException(Message.of("invalid.prefix", prefix));
 		}
 		if ((network.bits() & mask(prefix)) != network.bits()) {
-			throw new IllegalArgumentException(
-					"\"" + network + "/" + prefix + "\" has host bits set. The network is " + around(network, prefix));
+			throw new InvalidInputException(Message.of("input.host-bits", network, prefix, around(network, prefix)));
 		}
 		if (!network.isUsable()) {
-			throw new IllegalArgumentException("\"" + network + "/" + prefix + "\" isn't a usable subnet for hosts");
+			throw new InvalidInputException(Message.of("input.unusable-subnet", network, prefix));
 		}
 	}
 
@@ -49,19 +53,30 @@ public record Cidr(Ipv4Address network, int prefix) {
 	 * message for IPv6
 	 */
 	public static Cidr parse(String text) {
-		String[] parts = split(text, "an IPv4 network");
+		String[] parts = split(text, "invalid.subnet");
 		return new Cidr(new Ipv4Address(parts[0]), Integer.parseInt(parts[1]));
 	}
 
-	static String[] split(String text, String what) {
+	static String[] split(String text, String noPrefix) {
 		if (Ipv4Address.looksLikeIpv6(text)) {
-			throw new IllegalArgumentException(Shown.of(text) + " is IPv6, which isn't supported");
+			throw new InvalidInputException(Message.of("input.ipv6", Shown.of(text)));
 		}
-		String[] parts = Typed.network(text).split("/", -1);
+		String[] parts = typed(text).split("/", -1);
 		if (parts.length != 2 || !PREFIX.matcher(parts[1]).matches()) {
-			throw new IllegalArgumentException(Shown.of(text) + " is not " + what + " with a prefix");
+			throw new InvalidInputException(Message.of(noPrefix, Shown.of(text)));
 		}
 		return parts;
+	}
+
+	/** Accepts commas for dots, spaces around the slash, and a netmask for the prefix. */
+	public static String typed(String text) {
+		String network = (COMMAS.matcher(text).matches() ? text.replace(',', '.') : text).replace(" /", "/")
+			.replace("/ ", "/");
+		String[] parts = network.split("/", 2);
+		return (parts.length < 2) ? network
+				: Ipv4Address.parse(parts[0], parts[1])
+					.map((info) -> parts[0] + "/" + Long.bitCount(Ipv4Address.bitsOf(info.getNetmask())))
+					.orElse(network);
 	}
 
 	public boolean contains(Ipv4Address address) {
@@ -105,13 +120,16 @@ public record Cidr(Ipv4Address network, int prefix) {
 	 */
 	public boolean isEdge(Ipv4Address address) {
 		return this.prefix <= 30 && contains(address) && (address.equals(this.network)
-				|| address.bits() == (this.network.bits() | ~mask(this.prefix) & 0xffffffffL));
+				|| address.value().equals(subnet(address, this.prefix).getBroadcastAddress()));
 	}
 
 	/** The subnet that contains the address, in CIDR notation. */
 	private static String around(Ipv4Address address, int prefix) {
-		long bits = address.bits() & mask(prefix);
-		return (bits >> 24) + "." + (bits >> 16 & 0xff) + "." + (bits >> 8 & 0xff) + "." + (bits & 0xff) + "/" + prefix;
+		return subnet(address, prefix).getNetworkAddress() + "/" + prefix;
+	}
+
+	private static SubnetInfo subnet(Ipv4Address address, int prefix) {
+		return new SubnetUtils(address + "/" + prefix).getInfo();
 	}
 
 	public static Cidr of(Ipv4Address address, int prefix) {

@@ -4,6 +4,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /**
  * A DNS name for the cluster.
@@ -14,7 +16,7 @@ import dev.pghaadvisor.questionnaire.Shown;
  */
 public record DomainName(String value) {
 
-	public static final String VALID = "a DNS name without a wildcard, such as db.example.org";
+	public static final Message VALID = Message.of("valid.dns-name");
 
 	private static final int LONGEST = 253;
 
@@ -27,7 +29,7 @@ public record DomainName(String value) {
 	 */
 	public DomainName {
 		if (value.length() > LONGEST || !PATTERN.matcher(value).matches()) {
-			throw new IllegalArgumentException(Shown.of(value) + " is not a valid DNS name");
+			throw new InvalidInputException(Message.of("invalid.dns-name", Shown.of(value)));
 		}
 	}
 

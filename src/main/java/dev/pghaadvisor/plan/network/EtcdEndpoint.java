@@ -8,6 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /**
  * The client address of a member of an existing etcd.
@@ -18,7 +20,7 @@ import dev.pghaadvisor.questionnaire.Shown;
  */
 public record EtcdEndpoint(String scheme, String host, int port) {
 
-	public static final String VALID = "an endpoint such as https://etcd1.example.org:2379";
+	public static final Message VALID = Message.of("valid.endpoint");
 
 	private static final Pattern ENDPOINT = Pattern
 		.compile("(?:(https?)://)?([a-z0-9](?:[a-z0-9._-]{0,251}[a-z0-9])?)(?::([0-9]{1,5}))?/?");
@@ -32,13 +34,13 @@ public record EtcdEndpoint(String scheme, String host, int port) {
 	 */
 	public EtcdEndpoint {
 		if (port < 1 || port > 65_535 || host.matches("[0-9.]+") && !Ipv4Address.isOne(host)) {
-			throw new IllegalArgumentException(Shown.of(host + ":" + port) + " is not a valid endpoint");
+			throw new InvalidInputException(Message.of("invalid.endpoint", Shown.of(host + ":" + port)));
 		}
 		if (port == Ports.ETCD_PEER) {
-			throw new IllegalArgumentException("Port 2380 is for etcd's members, and clients use port 2379");
+			throw new InvalidInputException(Message.of("field.etcd.peer-port"));
 		}
 		if (host.equals("localhost") || host.startsWith("127.") || host.equals("0.0.0.0")) {
-			throw new IllegalArgumentException(Shown.of(host) + " can't be reached from other hosts");
+			throw new InvalidInputException(Message.of("field.etcd.unreachable", Shown.of(host)));
 		}
 	}
 
@@ -47,12 +49,11 @@ public record EtcdEndpoint(String scheme, String host, int port) {
 	 */
 	public static EtcdEndpoint parse(String text) {
 		if (text.contains("@")) {
-			throw new IllegalArgumentException(
-					"An endpoint must not contain a login, which you give to prepare.sh instead");
+			throw new InvalidInputException(Message.of("field.etcd.login"));
 		}
 		Matcher parts = ENDPOINT.matcher(text.toLowerCase(Locale.ROOT));
 		if (!parts.matches()) {
-			throw new IllegalArgumentException(Shown.of(text) + " is not a valid endpoint");
+			throw new InvalidInputException(Message.of("invalid.endpoint", Shown.of(text)));
 		}
 		return new EtcdEndpoint(Objects.toString(parts.group(1), ""), parts.group(2),
 				(parts.group(3) != null) ? Integer.parseInt(parts.group(3)) : Ports.ETCD_CLIENT);

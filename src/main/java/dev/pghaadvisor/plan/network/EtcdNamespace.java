@@ -3,6 +3,8 @@ package dev.pghaadvisor.plan.network;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /**
  * The key prefix below which Patroni keeps its clusters.
@@ -11,7 +13,7 @@ import dev.pghaadvisor.questionnaire.Shown;
  */
 public record EtcdNamespace(String value) {
 
-	public static final String VALID = "a path such as /service/, using letters, digits, hyphens and underscores";
+	public static final Message VALID = Message.of("valid.namespace");
 
 	private static final Pattern PATH = Pattern.compile("/(?:[A-Za-z0-9_-][A-Za-z0-9_.-]{0,62}/){1,8}");
 
@@ -20,7 +22,7 @@ public record EtcdNamespace(String value) {
 
 	public EtcdNamespace {
 		if (!PATH.matcher(value).matches()) {
-			throw new IllegalArgumentException(Shown.of(value) + " is not a valid namespace");
+			throw new InvalidInputException(Message.of("invalid.namespace", Shown.of(value)));
 		}
 	}
 

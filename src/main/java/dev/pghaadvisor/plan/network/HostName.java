@@ -6,6 +6,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.yaml.PlainText;
 
 /**
@@ -17,8 +19,7 @@ import dev.pghaadvisor.yaml.PlainText;
  */
 public record HostName(String value) {
 
-	public static final String VALID = "a name such as pg1, using up to 63 letters, digits, hyphens, underscores or dots. Include a "
-			+ "letter, and don't start or end with punctuation";
+	public static final Message VALID = Message.of("valid.host-name");
 
 	private static final Pattern PATTERN = Pattern.compile("(?=.*[a-z])[a-z0-9]([a-z0-9._-]{0,61}[a-z0-9])?");
 
@@ -34,10 +35,10 @@ public record HostName(String value) {
 	 */
 	public HostName {
 		if (value.length() > 63 || !PATTERN.matcher(value).matches() || NUMBER.matcher(value).matches()) {
-			throw new IllegalArgumentException(Shown.of(value) + " is not a valid host name");
+			throw new InvalidInputException(Message.of("invalid.host-name", Shown.of(value)));
 		}
 		if (TAKEN.contains(value)) {
-			throw new IllegalArgumentException(Shown.of(value) + " is reserved by the operating system or Ansible");
+			throw new InvalidInputException(Message.of("hosts.reserved-name", Shown.of(value)));
 		}
 	}
 

@@ -4,6 +4,8 @@ import java.util.regex.Pattern;
 
 import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Typed;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /**
  * A network interface's name.
@@ -13,7 +15,7 @@ import dev.pghaadvisor.questionnaire.Typed;
  */
 public record InterfaceName(String value) {
 
-	public static final String VALID = "up to 15 letters, digits, dots, hyphens or underscores, starting with a letter, such as eth0";
+	public static final Message VALID = Message.of("valid.interface");
 
 	private static final Pattern PATTERN = Pattern.compile("[A-Za-z][A-Za-z0-9._-]{0,14}");
 
@@ -26,10 +28,10 @@ public record InterfaceName(String value) {
 	 */
 	public InterfaceName {
 		if (!PATTERN.matcher(value).matches()) {
-			throw new IllegalArgumentException(Shown.of(value) + " is not a valid interface name");
+			throw new InvalidInputException(Message.of("invalid.interface", Shown.of(value)));
 		}
 		if (value.equals("lo") || value.equals("all") || value.equals("default")) {
-			throw new IllegalArgumentException(Shown.of(value) + " can't be used for the virtual IP");
+			throw new InvalidInputException(Message.of("field.interface.unfit", Shown.of(value)));
 		}
 	}
 

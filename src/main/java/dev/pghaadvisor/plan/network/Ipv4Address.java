@@ -1,65 +1,82 @@
 package dev.pghaadvisor.plan.network;
 
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
+import org.apache.commons.net.util.SubnetUtils;
+import org.apache.commons.net.util.SubnetUtils.SubnetInfo;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An IPv4 address in canonical form. Leading zeros are rejected because some programs
- * parse such numbers as octal.
- *
- * @param value four decimal octets, like 192.0.2.11
+ * An IPv4 address in canonical form, like 192.0.2.11. Leading zeros are rejected because
+ * some programs parse such numbers as octal.
  */
-public record Ipv4Address(String value) implements Comparable<Ipv4Address> {
+public final class Ipv4Address implements Comparable<Ipv4Address> {
 
-	public static final String VALID = "an IPv4 address, such as 192.0.2.11";
-
-	private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
+	public static final Message VALID = Message.of("valid.address");
 
 	private static final Pattern IPV6 = Pattern
 		.compile("\\[?[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*]?(%[0-9A-Za-z]*)?(/[0-9]*)?");
 
-	private static final Pattern PATTERN = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
+	private final String value;
+
+	private final long bits;
 
 	/**
 	 * @throws IllegalArgumentException if the address is not {@link #VALID}, with a
 	 * separate message for IPv6
 	 */
-	public Ipv4Address {
-		if (!isOne(value)) {
-			throw new IllegalArgumentException(
-					looksLikeIpv6(value) ? Shown.of(value) + " is IPv6, which isn't supported"
-							: Shown.of(value) + " is not an IPv4 address");
-		}
+	public Ipv4Address(String value) {
+		this.value = value;
+		this.bits = canonical(value).map(Ipv4Address::unsigned)
+			.orElseThrow(() -> new InvalidInputException(
+					Message.of(looksLikeIpv6(value) ? "input.ipv6" : "invalid.address", Shown.of(value))));
 	}
 
 	public static boolean isOne(String text) {
-		return text.length() <= 15 && PATTERN.matcher(text).matches();
+		return canonical(text).isPresent();
+	}
+
+	/** Also reads leading zeros, and returns -1 for anything that is no address. */
+	public static long bitsOf(String text) {
+		return parse(text, "255.255.255.255").map(Ipv4Address::unsigned).orElse(-1L);
+	}
+
+	private static Optional<SubnetInfo> canonical(String text) {
+		return parse(text, "255.255.255.255").filter((info) -> info.getAddress().equals(text));
+	}
+
+	/** The library only reads four decimal octets, and never resolves a name. */
+	static Optional<SubnetInfo> parse(String address, String netmask) {
+		try {
+			return Optional.of(new SubnetUtils(address, netmask).getInfo());
+		}
+		catch (IllegalArgumentException ex) {
+			return Optional.empty();
+		}
+	}
+
+	private static long unsigned(SubnetInfo info) {
+		return Integer.toUnsignedLong(info.asInteger(info.getAddress()));
 	}
 
 	static boolean looksLikeIpv6(String text) {
 		return text.length() <= 64 && IPV6.matcher(text).matches();
 	}
 
-	/** The address as an unsigned 32-bit number. */
+	public String value() {
+		return this.value;
+	}
+
 	public long bits() {
-		long bits = 0;
-		int octet = 0;
-		for (int place = 0; place < this.value.length(); place++) {
-			char character = this.value.charAt(place);
-			if (character == '.') {
-				bits = bits << 8 | octet;
-				octet = 0;
-			}
-			else {
-				octet = 10 * octet + character - '0';
-			}
-		}
-		return bits << 8 | octet;
+		return this.bits;
 	}
 
 	public int lastOctet() {
-		return (int) (bits() & 0xff);
+		return (int) (this.bits & 0xff);
 	}
 
 	/**
@@ -67,13 +84,23 @@ public record Ipv4Address(String value) implements Comparable<Ipv4Address> {
 	 * as is everything from 224.0.0.0 upwards.
 	 */
 	public boolean isUsable() {
-		int first = (int) (bits() >> 24);
+		int first = (int) (this.bits >> 24);
 		return first != 0 && first != 127 && first < 224;
 	}
 
 	@Override
 	public int compareTo(Ipv4Address other) {
-		return Long.compare(bits(), other.bits());
+		return Long.compare(this.bits, other.bits);
+	}
+
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof Ipv4Address address && this.bits == address.bits;
+	}
+
+	@Override
+	public int hashCode() {
+		return this.value.hashCode();
 	}
 
 	@Override

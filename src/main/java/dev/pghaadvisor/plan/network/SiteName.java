@@ -3,6 +3,8 @@ package dev.pghaadvisor.plan.network;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Name of a site, such as a data centre or a zone.
@@ -11,7 +13,7 @@ import dev.pghaadvisor.questionnaire.Shown;
  */
 public record SiteName(String value) {
 
-	public static final String VALID = "up to 30 letters, digits, dots, hyphens or underscores, starting with a letter, such as site1";
+	public static final Message VALID = Message.of("valid.site");
 
 	private static final Pattern PATTERN = Pattern.compile("[A-Za-z][A-Za-z0-9._-]{0,29}");
 
@@ -20,7 +22,7 @@ public record SiteName(String value) {
 	 */
 	public SiteName {
 		if (!PATTERN.matcher(value).matches()) {
-			throw new IllegalArgumentException(Shown.of(value) + " is not a valid site name");
+			throw new InvalidInputException(Message.of("invalid.site", Shown.of(value)));
 		}
 	}
 

@@ -3,7 +3,8 @@ package dev.pghaadvisor.plan.network;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.questionnaire.Shown;
-import dev.pghaadvisor.questionnaire.Typed;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /**
  * A separate SSH address, used when the administrator can't reach the host at its cluster
@@ -14,7 +15,7 @@ import dev.pghaadvisor.questionnaire.Typed;
  */
 public record SshAddress(String value) {
 
-	public static final String VALID = "an address or name for SSH, without a user or port, such as 198.51.100.11";
+	public static final Message VALID = Message.of("valid.ssh-address");
 
 	private static final Pattern NAME = Pattern.compile("(?=.*[A-Za-z])[A-Za-z0-9]([A-Za-z0-9._-]{0,251}[A-Za-z0-9])?");
 
@@ -25,7 +26,7 @@ public record SshAddress(String value) {
 	 */
 	public SshAddress {
 		if (!NAME.matcher(value).matches() && !IPV6.matcher(value).matches() && !Ipv4Address.isOne(value)) {
-			throw new IllegalArgumentException(Shown.of(value) + " is not a valid SSH address");
+			throw new InvalidInputException(Message.of("invalid.ssh-address", Shown.of(value)));
 		}
 	}
 
@@ -35,7 +36,7 @@ public record SshAddress(String value) {
 	 * @throws IllegalArgumentException if the address is not {@link #VALID}
 	 */
 	public static SshAddress parse(String text) {
-		return new SshAddress(Typed.network(text).replaceFirst("/[0-9]{1,3}$", ""));
+		return new SshAddress(Cidr.typed(text).replaceFirst("/[0-9]{1,3}$", ""));
 	}
 
 	@Override

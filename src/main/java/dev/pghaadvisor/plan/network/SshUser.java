@@ -3,6 +3,8 @@ package dev.pghaadvisor.plan.network;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 
 /**
  * The account that SSH logs in to.
@@ -11,13 +13,13 @@ import dev.pghaadvisor.questionnaire.Shown;
  */
 public record SshUser(String value) {
 
-	public static final String VALID = "a login name such as deploy";
+	public static final Message VALID = Message.of("valid.ssh-user");
 
 	private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._@-]{0,63}");
 
 	public SshUser {
 		if (!NAME.matcher(value).matches()) {
-			throw new IllegalArgumentException(Shown.of(value) + " is not a valid login name");
+			throw new InvalidInputException(Message.of("invalid.ssh-user", Shown.of(value)));
 		}
 	}
 

@@ -1,5 +1,9 @@
 package dev.pghaadvisor.plan.network;
 
+import dev.pghaadvisor.questionnaire.Shown;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
+
 /**
  * The virtual IP that moves between hosts, with the subnet's prefix length.
  *
@@ -8,7 +12,7 @@ package dev.pghaadvisor.plan.network;
  */
 public record Vip(Ipv4Address address, int prefix) {
 
-	public static final String VALID = "an unused IPv4 address in the hosts' subnet with a prefix of 8 to 30, such as 192.0.2.100/24";
+	public static final Message VALID = Message.of("valid.vip");
 
 	/**
 	 * @throws IllegalArgumentException if the prefix is out of range or the address is
@@ -16,14 +20,13 @@ public record Vip(Ipv4Address address, int prefix) {
 	 */
 	public Vip {
 		if (prefix < 8 || prefix > 30) {
-			throw new IllegalArgumentException("The prefix /" + prefix + " is out of range");
+			throw new InvalidInputException(Message.of("invalid.prefix", prefix));
 		}
 		if (!address.isUsable()) {
-			throw new IllegalArgumentException("\"" + address + "\" can't be used as a host address");
+			throw new InvalidInputException(Message.of("input.no-host-address", Shown.of(address.value())));
 		}
 		if (Cidr.of(address, prefix).isEdge(address)) {
-			throw new IllegalArgumentException(
-					"\"" + address + "/" + prefix + "\" is the subnet's network or broadcast address");
+			throw new InvalidInputException(Message.of("field.vip.edge", address, prefix));
 		}
 	}
 
@@ -33,7 +36,7 @@ public record Vip(Ipv4Address address, int prefix) {
 	 * have a separate error message
 	 */
 	public static Vip parse(String text) {
-		String[] parts = Cidr.split(text, "an IPv4 address");
+		String[] parts = Cidr.split(text, "invalid.vip");
 		return new Vip(new Ipv4Address(parts[0]), Integer.parseInt(parts[1]));
 	}
 

@@ -15,7 +15,6 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 
 /**
  * What a change of answers did, in one sentence.
@@ -44,11 +43,11 @@ public record Consequence(List<ChangedAnswer> answers, Message effect) {
 	private static List<ChangedAnswer> changed(Answers then, Answers now) {
 		List<ChangedAnswer> changed = new ArrayList<>();
 		for (Answer answer : now.all()) {
-			String before = label(then, answer.question().id());
-			String after = label(now, answer.question().id());
+			Message before = label(then, answer.question().id());
+			Message after = label(now, answer.question().id());
 			if (!before.equals(after)
 					&& !(isSuggested(then, answer.question().id()) && isSuggested(now, answer.question().id()))) {
-				changed.add(new ChangedAnswer(answer.question().text(), before, after));
+				changed.add(new ChangedAnswer(FieldLabels.text(answer.question()), before, after));
 			}
 		}
 		return changed;
@@ -64,11 +63,11 @@ public record Consequence(List<ChangedAnswer> answers, Message effect) {
 	}
 
 	/** Quotes what the user chose, even if the advisor built on another option. */
-	private static String label(Answers answers, String question) {
+	private static Message label(Answers answers, String question) {
 		// A typed size selects its range on the user's behalf.
 		Answer own = question.equals(DatabaseSize.CHOICE.id()) ? answers.answer(question)
 				: answers.unadjusted(question);
-		return (own.source() == AnswerSource.ASSUMED) ? Messages.text("answer.not-sure") : own.option().label();
+		return (own.source() == AnswerSource.ASSUMED) ? Message.of("answer.not-sure") : FieldLabels.label(own);
 	}
 
 	private static Message effect(Evaluation then, Evaluation now) {
@@ -146,7 +145,7 @@ public record Consequence(List<ChangedAnswer> answers, Message effect) {
 	}
 
 	/** A question's text, and the labels of its old and new answer. */
-	public record ChangedAnswer(String question, String before, String after) {
+	public record ChangedAnswer(Message question, Message before, Message after) {
 	}
 
 }

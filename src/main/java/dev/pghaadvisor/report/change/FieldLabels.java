@@ -7,10 +7,12 @@ import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.inventory.StatedSize;
+import dev.pghaadvisor.questionnaire.Answer;
+import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.report.view.ClusterChange;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,22 +26,34 @@ public final class FieldLabels {
 	private FieldLabels() {
 	}
 
-	public static String of(String key, Questionnaire questionnaire) {
-		return (questionnaire.asks(key) && !WITHOUT_INPUT.contains(key)) ? questionnaire.question(key).text()
+	public static Message of(String key, Questionnaire questionnaire) {
+		return (questionnaire.asks(key) && !WITHOUT_INPUT.contains(key)) ? text(questionnaire.question(key))
 				: among(InventoryFields.ofCluster(), key);
 	}
 
-	public static String ofHost(String key) {
+	public static Message ofHost(String key) {
 		return among(InventoryFields.ofHost(), key);
 	}
 
-	private static String among(List<InventoryField<?>> fields, String key) {
-		return WITHOUT_INPUT.contains(key) ? Messages.text("label." + key)
+	public static Message text(Question question) {
+		return Message.written("question." + question.id() + ".text", question.text());
+	}
+
+	public static Message label(Answer answer) {
+		return label(answer.question(), answer.option());
+	}
+
+	private static Message label(Question question, Option option) {
+		return Message.written("question." + question.id() + "." + option.id() + ".label", option.label());
+	}
+
+	private static Message among(List<InventoryField<?>> fields, String key) {
+		return WITHOUT_INPUT.contains(key) ? Message.of("label." + key)
 				: fields.stream()
 					.filter((field) -> field.id().equals(key))
 					.map(InventoryField::label)
 					.findFirst()
-					.orElse(key);
+					.orElse(Message.plain(key));
 	}
 
 	/** Returns null for a host, which its name describes. */
@@ -47,11 +61,11 @@ public final class FieldLabels {
 		String[] path = one.what().split(" ");
 		if (questionnaire.asks(one.what())) {
 			Question question = questionnaire.question(one.what());
-			return new ClusterChange.FormWords(question.text(),
-					List.of(question.option(one.then()).label(), question.option(one.now()).label()));
+			return new ClusterChange.FormWords(text(question),
+					List.of(label(question, question.option(one.then())), label(question, question.option(one.now()))));
 		}
 		return path[0].equals("hosts") ? null
-				: new ClusterChange.FormWords((path.length > 1) ? "" : of(path[0], questionnaire), List.of());
+				: new ClusterChange.FormWords((path.length > 1) ? Message.NONE : of(path[0], questionnaire), List.of());
 	}
 
 }

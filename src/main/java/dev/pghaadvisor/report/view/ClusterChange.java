@@ -5,6 +5,8 @@ import java.util.List;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.text.Message;
+import io.swagger.v3.oas.annotations.media.ArraySchema;
+import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +40,8 @@ public record ClusterChange(Message headline, List<ChangedValue> inputs, List<Ch
 	 * @param label empty for a PostgreSQL setting, which the list of settings shows
 	 * @param options the labels of the old and the new answer, or none for a typed value
 	 */
-	public record FormWords(String label, List<String> options) {
+	public record FormWords(@Schema(implementation = String.class) Message label,
+			@ArraySchema(schema = @Schema(implementation = String.class)) List<Message> options) {
 	}
 
 	/** The inputs that the list of settings doesn't repeat. */
@@ -55,7 +58,7 @@ public record ClusterChange(Message headline, List<ChangedValue> inputs, List<Ch
 			@Nullable Message sentence) {
 
 		/** The form's label for an inventory field, or else an empty string. */
-		public String label() {
+		public Message label() {
 			if (this.words != null) {
 				return this.words.label();
 			}
@@ -64,7 +67,7 @@ public record ClusterChange(Message headline, List<ChangedValue> inputs, List<Ch
 				.filter((field) -> field.id().equals(path[path.length - 1]))
 				.map(InventoryField::label)
 				.findFirst()
-				.orElse("");
+				.orElse(Message.NONE);
 		}
 
 		/** The host that the value belongs to, or else an empty string. */

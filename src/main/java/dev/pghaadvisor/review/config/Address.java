@@ -3,15 +3,16 @@ package dev.pghaadvisor.review.config;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
+import dev.pghaadvisor.plan.network.Ipv4Address;
 
 /** The host and port in an address or URL. Names are never resolved. */
 public record Address(String host, String port) {
 
-	private static final Pattern IPV4 = Pattern.compile("(\\d{1,3})[.](\\d{1,3})[.](\\d{1,3})[.](\\d{1,3})");
+	/** Also matches an octet above 255, so that the review can report it. */
+	private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(?:[.]\\d{1,3}){3}");
 
 	private static final Pattern PLACEHOLDER = Pattern
 		.compile("(?i)[<$%{]|[*].|.[*]|(?:^|[.-])x+(?:[.]|$)|[_-]ip\\d*$|^ip[_-]?\\d?$|^ip_|redacted|hidden");
@@ -69,13 +70,7 @@ public record Address(String host, String port) {
 
 	/** The IPv4 address as a number, or -1 for anything else. */
 	public long bits() {
-		Matcher octets = IPV4.matcher(this.host);
-		if (!octets.matches()) {
-			return -1;
-		}
-		return IntStream.rangeClosed(1, 4)
-			.mapToLong((octet) -> Long.parseLong(octets.group(octet)))
-			.reduce(0, (all, one) -> all * 256 + one);
+		return IPV4.matcher(this.host).matches() ? Ipv4Address.bitsOf(this.host) : -1;
 	}
 
 	/** Returns whether the port is a number. */

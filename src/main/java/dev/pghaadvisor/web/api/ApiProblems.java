@@ -35,7 +35,7 @@ class ApiProblems {
 	ResponseEntity<ProblemDetail> answers(InvalidAnswersException ex) {
 		List<InputError> errors = ex.errors()
 			.stream()
-			.map((error) -> new InputError("answers." + Printable.of(error.field()), error.message(), error.valid()))
+			.map((error) -> error.at("answers." + Printable.of(error.field())))
 			.toList();
 		return problem(HttpStatus.BAD_REQUEST, "Some answers aren't valid options.", errors);
 	}
@@ -44,7 +44,7 @@ class ApiProblems {
 	ResponseEntity<ProblemDetail> inventory(InvalidInventoryException ex) {
 		List<InputError> errors = ex.errors()
 			.stream()
-			.map((error) -> new InputError("inventory." + Printable.of(error.field()), error.message(), error.valid()))
+			.map((error) -> error.at("inventory." + Printable.of(error.field())))
 			.toList();
 		return problem(HttpStatus.BAD_REQUEST, "The inventory has errors.", errors);
 	}

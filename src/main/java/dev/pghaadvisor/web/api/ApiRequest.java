@@ -109,10 +109,10 @@ final class ApiRequest {
 	private static JsonNode yamlTree(byte[] bytes) {
 		YamlReader yaml = new YamlReader();
 		JsonNode root = yaml.read("body", FileText.of(bytes));
-		if (!yaml.problems().isEmpty()) {
+		yaml.firstProblem().ifPresent((problem) -> {
 			throw new BadRequestException("The request doesn't match the documented format.",
-					List.of(new InputError("", Printable.seen(yaml.problems().get(0)), List.of("old", "new"))));
-		}
+					List.of(InputError.among("", Printable.seen(problem), List.of("old", "new"))));
+		});
 		return root;
 	}
 

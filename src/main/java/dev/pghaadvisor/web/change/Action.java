@@ -28,7 +28,8 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.rules.Design;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.yaml.PlainText;
 
 import org.springframework.util.MultiValueMap;
@@ -142,7 +143,7 @@ enum Action implements Named {
 			hosts.stream()
 				.filter((host) -> !String.valueOf(host.get(StatedRoles.FIELD)).contains(Role.ETCD.id()))
 				.findFirst()
-				.orElseThrow(() -> new IllegalArgumentException(Messages.text("change.successor-first")))
+				.orElseThrow(() -> new InvalidInputException(Message.of("change.successor-first")))
 				.merge(StatedRoles.FIELD, Role.ETCD.id(), (roles, etcd) -> roles + " " + etcd);
 		}
 		return hosts;
@@ -155,7 +156,7 @@ enum Action implements Named {
 			.filter((line) -> !line.isBlank())
 			.toList();
 		if (lines.isEmpty()) {
-			throw new IllegalArgumentException(Messages.text("change.no-standby"));
+			throw new InvalidInputException(Message.of("change.no-standby"));
 		}
 		List<Set<Role>> roles = text.contains("roles") ? List.of()
 				: StandbyHosts.byPosition(plan.shape(), lines.size());

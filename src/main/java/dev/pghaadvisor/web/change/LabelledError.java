@@ -7,14 +7,14 @@ import java.util.regex.Pattern;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.report.change.FieldLabels;
-import dev.pghaadvisor.web.input.TypedInventory;
+import dev.pghaadvisor.text.Message;
 
 /**
  * An error under the form's name for its field.
  *
  * @param host the host's position from 1, or 0 for the whole cluster
  */
-record LabelledError(int host, String label, String sentence) {
+record LabelledError(int host, Message label, Message sentence) {
 
 	private static final Pattern OF_HOST = Pattern.compile("hosts\\[([0-9]{1,4})\\][.](.+)");
 
@@ -25,9 +25,7 @@ record LabelledError(int host, String label, String sentence) {
 	}
 
 	private static LabelledError of(InputError error, Questionnaire questionnaire) {
-		String sentence = TypedInventory.inWords(error.message()) + "."
-				+ ((error.valid().isEmpty() || error.valid().size() > MOST_OPTIONS) ? ""
-						: " Enter " + String.join(", ", error.valid()) + ".");
+		Message sentence = error.sentence().then(error.request().when(error.expected().size() <= MOST_OPTIONS));
 		Matcher host = OF_HOST.matcher(error.field());
 		return host.matches()
 				? new LabelledError(Integer.parseInt(host.group(1)) + 1, FieldLabels.ofHost(host.group(2)), sentence)

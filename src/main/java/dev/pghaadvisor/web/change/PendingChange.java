@@ -19,7 +19,8 @@ import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.request.Continuation;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.CarriedOver;
 import dev.pghaadvisor.web.input.TypedInventory;
 
@@ -51,7 +52,7 @@ record PendingChange(ClusterPlan running, Recommendation wanted) {
 	 */
 	static ClusterRequest edited(String text) {
 		if (text.replace("\r\n", "\n").getBytes(StandardCharsets.UTF_8).length > ClusterRequest.MAX_BYTES) {
-			throw new IllegalArgumentException(Messages.text("change.too-long"));
+			throw new InvalidInputException(Message.of("change.too-long"));
 		}
 		return request(text);
 	}
@@ -64,7 +65,7 @@ record PendingChange(ClusterPlan running, Recommendation wanted) {
 	private static Recommendation consult(Advisor advisor, ClusterRequest request, BundleKind files) {
 		Recommendation recommendation = Advised.of(advisor, request).recommendation();
 		if (!recommendation.hasBundle()) {
-			throw new IllegalArgumentException(recommendation.blockedBecause());
+			throw new InvalidInputException(Message.plain(recommendation.blockedBecause()));
 		}
 		return advisor.withFiles(recommendation, files);
 	}

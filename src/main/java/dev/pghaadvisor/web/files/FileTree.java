@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.report.change.FileChange;
+import dev.pghaadvisor.text.Message;
 
 /**
  * A bundle's files as a tree. Hosts with the same files share one entry.
@@ -33,8 +34,8 @@ record FileTree(List<Group> groups) {
 	record Group(List<String> hosts, List<Entry> files) {
 
 		/** Heading of the group. */
-		public String title() {
-			return this.hosts.isEmpty() ? "Your machine" : String.join(", ", this.hosts);
+		public Message title() {
+			return this.hosts.isEmpty() ? Message.of("files.your-machine") : Message.joined(", ", this.hosts);
 		}
 
 		/** The files by folder, with the README first. */

@@ -8,6 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.text.Message;
+import dev.pghaadvisor.text.MessageArguments;
+
 /**
  * The values to point out in a file.
  *
@@ -44,6 +47,15 @@ public record Marks(Set<String> typed, Set<String> examples) {
 	public String withGaps(String text) {
 		return this.examples.isEmpty() ? text : ADDRESS.matcher(text)
 			.replaceAll((address) -> this.examples.contains(address.group()) ? "<" + GAP + ">" : address.group());
+	}
+
+	/** Hides the stand-ins that an error names. */
+	public Message errorWithGaps(Message error) {
+		return MessageArguments.replace(error, (one) -> (one instanceof Number) ? one : withGaps(one.toString()));
+	}
+
+	public String withGaps(Message error) {
+		return errorWithGaps(error).english();
 	}
 
 	/** Splits a token around the marked values. */

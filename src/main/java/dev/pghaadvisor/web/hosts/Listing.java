@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.request.Printable;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.yaml.PlainText;
 
 /** What a pasted text says, before any of it is interpreted. */
@@ -37,7 +38,7 @@ final class Listing {
 
 	private final Map<String, Map<String, String>> groupVariables = new HashMap<>();
 
-	private final Set<String> notes = new LinkedHashSet<>();
+	private final Set<Message> notes = new LinkedHashSet<>();
 
 	private int mentions;
 
@@ -78,7 +79,7 @@ final class Listing {
 	private Entry entry(String key, String label, String group) {
 		this.mentions++;
 		if (this.hosts.size() >= MOST || this.mentions > 10 * MOST) {
-			throw new IllegalArgumentException("The text has more than " + PastedHosts.MOST + " hosts");
+			throw new InvalidInputException(Message.of("hosts.too-many", PastedHosts.MOST));
 		}
 		Entry entry = this.hosts.computeIfAbsent(key,
 				(absent) -> new Entry(label, new LinkedHashMap<>(), new LinkedHashSet<>()));
@@ -96,24 +97,24 @@ final class Listing {
 		this.groupVariables.computeIfAbsent(group, (key) -> new HashMap<>()).put(key(name), PlainText.of(value));
 	}
 
-	void note(String sentence, Object... arguments) {
-		this.notes.add(sentence.formatted(arguments));
+	void note(String key, Object... arguments) {
+		this.notes.add(Message.of(key, arguments));
 	}
 
 	/** Lists a line that isn't used, without its values, which could be passwords. */
 	void skip(int index, String line) {
 		String start = line.strip().replaceFirst("(?i)(=|(pass|secret|token|key)\\w*[ :]).*", "$1...");
-		note("Line %d was skipped: \"%s\"", index + 1, Printable.of(start.replace('"', '\'')));
+		note("hosts.line-skipped", index + 1, Printable.of(start.replace('"', '\'')));
 	}
 
 	/** Says once that comments aren't read, because they often name a host's roles. */
 	void noteComment(String line) {
 		if (COMMENT.matcher(line).results().anyMatch((comment) -> comment.group().matches(".*[\\p{L}0-9].*"))) {
-			this.notes.add(Messages.text("hosts.pasted-comments"));
+			this.notes.add(Message.of("hosts.pasted-comments"));
 		}
 	}
 
-	List<String> notes() {
+	List<Message> notes() {
 		return List.copyOf(this.notes);
 	}
 

@@ -5,6 +5,7 @@ import java.util.Set;
 
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.text.Message;
 
 /**
  * A pasted host as it was understood. The inventory validates the values.
@@ -16,7 +17,7 @@ import dev.pghaadvisor.request.Printable;
  * @param question what the text leaves open about the address, or empty
  */
 public record PastedHost(Map<String, String> fields, Set<Role> roles, boolean witness, String unclear,
-		String question) {
+		Message question) {
 
 	/** The name, or else the address. */
 	public String title() {

@@ -4,6 +4,9 @@ import java.text.Normalizer;
 import java.util.List;
 import java.util.Set;
 
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
+
 /**
  * The hosts in a pasted text.
  *
@@ -13,7 +16,7 @@ import java.util.Set;
  * @param vip the address that the text calls the virtual IP, or empty
  * @param stated whether the text gives a role to any host but a backup host
  */
-public record PastedHosts(List<PastedHost> hosts, List<String> skipped, String doubt, String vip, boolean stated) {
+public record PastedHosts(List<PastedHost> hosts, List<Message> skipped, Message doubt, String vip, boolean stated) {
 
 	/** The form field that contains the pasted text. */
 	public static final String FIELD = "hostList";
@@ -25,7 +28,7 @@ public record PastedHosts(List<PastedHost> hosts, List<String> skipped, String d
 	/** Refuses a text that is too long, or has no hosts or too many. */
 	public static PastedHosts read(String text) {
 		if (text.length() > LONGEST) {
-			throw new IllegalArgumentException("The text is longer than " + LONGEST + " characters");
+			throw new InvalidInputException(Message.of("hosts.text-too-long", LONGEST));
 		}
 		String plain = Markup.withoutBrackets(Normalizer.normalize(text, Normalizer.Form.NFKC))
 			.replaceAll("[\\ufeff\\u200b]|\\e\\[[0-9;]*m|(?m)^```.*", "")
@@ -44,15 +47,15 @@ public record PastedHosts(List<PastedHost> hosts, List<String> skipped, String d
 		}
 		PastedHosts pasted = new Selection(listing).hosts();
 		if (pasted.hosts.size() > MOST) {
-			throw new IllegalArgumentException("The text has more than " + MOST + " hosts");
+			throw new InvalidInputException(Message.of("hosts.too-many", MOST));
 		}
 		if (pasted.hosts.stream()
 			.allMatch((host) -> host.question().isEmpty() && "".equals(host.fields().get("address")))
 				&& listing.hosts().stream().allMatch((host) -> host.groups().isEmpty())) {
-			throw new IllegalArgumentException("The text has no IPv4 addresses");
+			throw new InvalidInputException(Message.of("hosts.no-addresses"));
 		}
 		if (pasted.hosts.stream().allMatch(PastedHost::isBackupHost)) {
-			throw new IllegalArgumentException("All hosts in the text seem to belong to other systems");
+			throw new InvalidInputException(Message.of("hosts.all-unrelated"));
 		}
 		return pasted;
 	}

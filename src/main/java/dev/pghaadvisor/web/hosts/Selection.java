@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.text.Message;
 
 /** Decides which of the listed hosts belong to the cluster, and what they run. */
 final class Selection {
@@ -62,13 +63,13 @@ final class Selection {
 			PastedHost host = host(one, purpose);
 			if (this.listing.variable(one.entry(), "status|state")
 				.matches("(?i)terminated|deleted|decommissioned|retired")) {
-				this.listing.note("\"%s\" was skipped, because it is out of service.", host.title());
+				this.listing.note("hosts.out-of-service", host.title());
 			}
 			else if (purpose.isUnrelated() && purpose.has(Word.VIP) && vips.isEmpty()) {
 				vips.addAll(Addresses.of(one.entry()).candidates());
 			}
 			else if (purpose.isUnrelated()) {
-				this.listing.note("\"%s\" was skipped, because it has no role in a PostgreSQL cluster.", host.title());
+				this.listing.note("hosts.unrelated", host.title());
 			}
 			else {
 				hosts.add(host);
@@ -131,16 +132,16 @@ final class Selection {
 			}
 			else if (purpose.words().isEmpty() && !Addresses.resemblesAddress(word)
 					&& !Entry.isSame(word, host.name())) {
-				this.listing.note("\"%s\" has more words that aren't used.", Printable.of(host.name()));
+				this.listing.note("hosts.more-words", Printable.of(host.name()));
 			}
 		}
 		fields.values().removeIf(String::isEmpty);
 		List<String> found = addresses.candidates();
 		fields.put("address", (found.size() == 1) ? found.get(0) : "");
-		String several = "This host has several addresses: " + String.join(", ", found.stream().limit(5).toList());
+		Message several = Message.of("hosts.several-addresses", String.join(", ", found.stream().limit(5).toList()));
 		return new PastedHost(fields, purpose.isUnclear() ? Set.of() : purpose.roles(),
 				purpose.has(Word.WITNESS) && !purpose.has(Word.ETCD), purpose.isUnclear() ? host.quoted() : "",
-				(found.size() > 1) ? several : "");
+				several.when(found.size() > 1));
 	}
 
 	/** The variable and the groups that can name a database host's cluster. */
@@ -159,14 +160,16 @@ final class Selection {
 		return names;
 	}
 
-	private static String doubt(Map<Set<String>, String> hostByCluster) {
+	private static Message doubt(Map<Set<String>, String> hostByCluster) {
 		Set<String> first = hostByCluster.keySet().stream().max(Comparator.comparing(Set::size)).orElse(Set.of());
-		String doubt = "The database hosts seem to belong to different clusters, because %s and %s are in different groups";
 		Optional<Set<String>> other = hostByCluster.keySet()
 			.stream()
 			.filter((one) -> !first.containsAll(one))
 			.findFirst();
-		return other.map((one) -> doubt.formatted(hostByCluster.get(first), hostByCluster.get(one))).orElse("");
+		return other
+			.map((one) -> Message.of("hosts.different-clusters", hostByCluster.getOrDefault(first, ""),
+					hostByCluster.getOrDefault(one, "")))
+			.orElse(Message.NONE);
 	}
 
 	private void noteUnused() {
@@ -181,7 +184,7 @@ final class Selection {
 		}
 		names.removeIf(USED.asMatchPredicate());
 		if (!names.isEmpty()) {
-			this.listing.note("Variables or columns that aren't used: %s",
+			this.listing.note("hosts.unused-columns",
 					String.join(", ", names.stream().limit(40).map(Printable::of).toList()));
 		}
 	}

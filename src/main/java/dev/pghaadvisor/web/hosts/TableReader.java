@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -56,7 +57,7 @@ record TableReader(String separator, Listing listing) {
 			}
 		}
 		catch (IOException | UncheckedIOException ex) {
-			throw new IllegalArgumentException(Messages.text("hosts.open-quote", index + 1), ex);
+			throw new InvalidInputException(Message.of("hosts.open-quote", index + 1));
 		}
 	}
 

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamReadConstraints;
@@ -37,8 +39,8 @@ record TreeReader(Listing listing) {
 		catch (JacksonException ex) {
 			// The parser's message would quote the line, which could contain a password.
 			int line = (ex.getLocation() != null) ? ex.getLocation().getLineNr() : 0;
-			throw new IllegalArgumentException(
-					((line > 0) ? "Line " + line : "The text") + " isn't valid YAML or JSON");
+			throw new InvalidInputException(
+					(line > 0) ? Message.of("hosts.bad-yaml-line", line) : Message.of("hosts.bad-yaml"));
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 
 import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
+import dev.pghaadvisor.text.InvalidInputException;
 import dev.pghaadvisor.yaml.FileText;
 import jakarta.servlet.http.HttpServletResponse;
 
@@ -33,7 +34,7 @@ public final class AnswersUpload {
 		}
 		catch (IllegalArgumentException ex) {
 			response.setStatus(HttpStatus.BAD_REQUEST.value());
-			model.addAttribute("fileError", ex.getMessage());
+			model.addAttribute("fileError", InvalidInputException.reasonOf(ex));
 			return Optional.empty();
 		}
 	}

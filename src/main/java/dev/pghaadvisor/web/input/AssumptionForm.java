@@ -18,7 +18,8 @@ import dev.pghaadvisor.forecast.availability.TypedAssumptions;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.review.FactsCode;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Decimal;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -51,7 +52,7 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 	private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}");
 
 	/** The form fields for one event, with the reason for their defaults. */
-	record Group(String title, String because, List<FormField> fields) {
+	record Group(Message title, Message because, List<FormField> fields) {
 
 	}
 
@@ -67,14 +68,14 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 		List<Group> groups = new ArrayList<>();
 		for (Event event : Event.values()) {
 			List<FormField> fields = new ArrayList<>();
-			fields.add(reader.field(PREFIX + event.id(), "Times a year", usual.perYear(event), Assumptions.MAX_PER_YEAR,
-					(number) -> perYear.put(event, number)));
+			fields.add(reader.field(PREFIX + event.id(), Message.of("assumption.per-year"), usual.perYear(event),
+					Assumptions.MAX_PER_YEAR, (number) -> perYear.put(event, number)));
 			if (event.people()) {
-				fields.add(reader.field(PREFIX + event.id() + MINUTES, "Minutes each", usual.minutes(event),
-						Assumptions.MAX_MINUTES, (number) -> minutes.put(event, number)));
+				fields.add(reader.field(PREFIX + event.id() + MINUTES, Message.of("assumption.minutes"),
+						usual.minutes(event), Assumptions.MAX_MINUTES, (number) -> minutes.put(event, number)));
 			}
 			if (event.concerns(plan.shape())) {
-				groups.add(new Group(event.title(plan.shape()), event.because(plan.shape()).english(), fields));
+				groups.add(new Group(Message.plain(event.title(plan.shape())), event.because(plan.shape()), fields));
 			}
 		}
 		return new AssumptionForm(groups, reader.carried, new TypedAssumptions(perYear, minutes), reader.canonical);
@@ -114,7 +115,7 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 	}
 
 	/** The event that a field belongs to. */
-	public String event(FormField field) {
+	public Message event(FormField field) {
 		return this.groups.stream().filter((group) -> group.fields().contains(field)).findFirst().orElseThrow().title();
 	}
 
@@ -154,35 +155,36 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 			return raw;
 		}
 
-		FormField field(String name, String label, double usual, int most, Taker taker) {
+		FormField field(String name, Message label, double usual, int most, Taker taker) {
 			List<String> values = this.query.getOrDefault(name, List.of());
 			String typed = values.isEmpty() ? "" : Printable.seen(values.get(0)).strip();
-			String hint = "0 to " + most + ", usually " + text(usual) + ".";
+			Decimal byDefault = new Decimal(BigDecimal.valueOf(usual)).trimmed();
+			Message hint = Message.of("assumption.range", most, byDefault);
 			if (typed.isEmpty()) {
 				this.canonical &= values.isEmpty();
-				return new FormField(name, name, label, hint, "", "");
+				return new FormField(name, name, label, hint, "", Message.NONE);
 			}
-			String error = error(typed, most);
+			Message error = error(typed, most);
 			if (!error.isEmpty()) {
 				this.carried.put(name, typed);
 				return new FormField(name, name, label, hint, typed,
-						error + " Until then, " + text(usual) + " is used.");
+						error.then(Message.of("assumption.until-then", byDefault)));
 			}
 			taker.take(number(typed));
 			String plain = text(number(typed));
 			this.carried.put(name, plain);
 			this.canonical &= values.equals(List.of(plain));
 			char point = DecimalFormatSymbols.getInstance(LocaleContextHolder.getLocale()).getDecimalSeparator();
-			return new FormField(name, name, label, hint, plain.replace('.', point), "");
+			return new FormField(name, name, label, hint, plain.replace('.', point), Message.NONE);
 		}
 
-		private static String error(String typed, int most) {
+		private static Message error(String typed, int most) {
 			if (!NUMBER.matcher(typed).matches() || number(typed) > most) {
-				return "Enter a number from 0 to %d, such as 0.5.".formatted(most);
+				return Message.of("assumption.invalid", most);
 			}
 			// A link drops leading zeros, so the number must be clear without them.
 			return (AMBIGUOUS.matcher(typed).matches() || AMBIGUOUS.matcher(text(number(typed))).matches())
-					? Messages.text("assumption.ambiguous") : "";
+					? Message.of("assumption.ambiguous") : Message.NONE;
 		}
 
 		private static double number(String typed) {

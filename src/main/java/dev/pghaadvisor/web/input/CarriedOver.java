@@ -12,7 +12,9 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.questionnaire.Typed;
+import dev.pghaadvisor.report.change.FieldLabels;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.text.Message;
 
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
@@ -21,7 +23,7 @@ import org.springframework.util.MultiValueMap;
  * A value of an older report or an answers.yaml, which doesn't say whether the user
  * entered it.
  */
-public record CarriedOver(String name, String label, String value, boolean answer) {
+public record CarriedOver(String name, Message label, Message value, boolean answer) {
 
 	/** The form field that lists the names of such values. */
 	public static final String FIELD = "carriedOver";
@@ -49,17 +51,18 @@ public record CarriedOver(String name, String label, String value, boolean answe
 		MultiValueMap<String, String> typed = draft.table().fields();
 		List<String> names = Typed.list(Objects.toString(typed.getFirst(FIELD), ""));
 		Answers answers = draft.given().answers();
-		return Stream.concat(
-				answers.questionnaire()
-					.prompts()
-					.stream()
-					.filter((prompt) -> names.contains(prompt.question()))
-					.map((prompt) -> new CarriedOver(prompt.question(), prompt.label(),
-							answers.answer(prompt.question()).option().label(), true)),
-				DERIVED.stream()
-					.filter((field) -> names.contains(field.id()) && typed.containsKey(field.id()))
-					.map((field) -> new CarriedOver(field.id(), field.label(),
-							Printable.seen(String.valueOf(typed.getFirst(field.id()))), false)))
+		return Stream
+			.concat(answers.questionnaire()
+				.prompts()
+				.stream()
+				.filter((prompt) -> names.contains(prompt.question()))
+				.map((prompt) -> new CarriedOver(prompt.question(),
+						Message.written("question." + prompt.question() + ".label", prompt.label()),
+						FieldLabels.label(answers.answer(prompt.question())), true)),
+					DERIVED.stream()
+						.filter((field) -> names.contains(field.id()) && typed.containsKey(field.id()))
+						.map((field) -> new CarriedOver(field.id(), field.label(),
+								Message.plain(Printable.seen(String.valueOf(typed.getFirst(field.id())))), false)))
 			.toList();
 	}
 

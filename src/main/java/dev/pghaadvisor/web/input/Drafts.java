@@ -22,7 +22,7 @@ import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.network.EtcdEndpoint;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.questionnaire.InputError;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 import org.springframework.stereotype.Component;
 import org.springframework.util.LinkedMultiValueMap;
@@ -158,7 +158,7 @@ public class Drafts {
 		// Only a form that asked the question must answer it.
 		if (typed.containsKey(KeptChoice.SHOWN) && !given.running() && canKeepServer(recommendation)
 				&& table.sheet() != null && new KeptChoice(table.sheet()).isMissing()) {
-			errors.add(new InputError(KeptChoice.FIELD, Messages.text("field.kept-host.missing"), List.of()));
+			errors.add(new InputError(KeptChoice.FIELD, Message.of("field.kept-host.missing"), List.of()));
 		}
 		table.questions().forEach((asked) -> errors.removeIf((error) -> error.field().equals(asked.field())));
 		errors.addAll(table.questions());

@@ -20,9 +20,11 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
+import dev.pghaadvisor.report.change.FieldLabels;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.request.RequestVersion;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.LinkedMultiValueMap;
@@ -38,11 +40,11 @@ import org.springframework.web.util.UriUtils;
  * @param answers the valid answers, with defaults for the rest
  * @param cluster a new cluster, or the layout of a running one, which is safe in links
  * @param gigabytes the database's size, if the user stated it
- * @param replaced one notice per invalid answer
+ * @param replacedAnswers one notice per invalid answer
  * @param canonical whether the query string is minimal
  */
-public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integer> gigabytes, List<String> replaced,
-		boolean canonical) {
+public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integer> gigabytes,
+		List<Message> replacedAnswers, boolean canonical) {
 
 	/** Query parameter that opens the full questionnaire at the given section. */
 	public static final String STEP = "step";
@@ -62,11 +64,11 @@ public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integ
 	/** Reads a query string. */
 	public static GivenAnswers of(Questionnaire questionnaire, MultiValueMap<String, String> query) {
 		Map<String, String> raw = new LinkedHashMap<>();
-		List<String> replaced = new ArrayList<>();
+		List<Message> replaced = new ArrayList<>();
 		boolean superfluous = query.containsKey(PRESELECTED);
 		List<String> untouched = List.of(Objects.toString(query.getFirst(PRESELECTED), "").split(" "));
 		if (!questionnaire.asks(RequestVersion.KEY) && !RequestVersion.isValid(query.getFirst(RequestVersion.KEY))) {
-			replaced.add(Messages.text("version.unknown"));
+			replaced.add(Message.of("version.unknown"));
 		}
 		for (Question question : questionnaire.questions()) {
 			List<String> values = query.getOrDefault(question.id(), List.of());
@@ -86,14 +88,13 @@ public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integ
 				superfluous = true;
 			}
 			else {
-				replaced.add("\"%s\" isn't a valid answer to \"%s\". The default applies: %s.".formatted(
-						Printable.of(value), question.text(),
-						Answers.of(questionnaire, raw).answer(question.id()).option().label()));
+				replaced.add(Message.of("link.invalid-answer", Printable.of(value), FieldLabels.text(question),
+						FieldLabels.label(Answers.of(questionnaire, raw).answer(question.id()))));
 			}
 		}
 		Optional<AskedCluster> valid = cluster(query.toSingleValueMap());
 		if (valid.isEmpty()) {
-			replaced.add("This link has an unknown size or entry point. The advice is for a new cluster.");
+			replaced.add(Message.of("link.unknown-layout"));
 		}
 		AskedCluster cluster = valid.orElse(AskedCluster.RECOMMENDED);
 		String size = query.getFirst(StatedSize.FIELD);
@@ -109,25 +110,33 @@ public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integ
 			.filter((name) -> !name.equals(STEP) && !OTHERS.contains(name) && !questionnaire.asks(name)
 					&& !layout.contains(name))
 			.limit(5)
-			.forEach((name) -> replaced
-				.add("The question \"" + Printable.of(name) + "\" doesn't exist and was ignored."));
+			.forEach((name) -> replaced.add(Message.of("link.unknown-question", Printable.of(name))));
 		return new GivenAnswers(StatedSize.answering(Answers.of(questionnaire, raw), cluster, gigabytes), cluster,
 				gigabytes, replaced, !superfluous);
 	}
 
 	/** The notice about a typed size that is invalid, or empty. */
-	public static String sizeError(String typed) {
-		List<String> notices = new ArrayList<>();
+	public static Message sizeProblem(String typed) {
+		List<Message> notices = new ArrayList<>();
 		size(typed, notices);
-		return String.join(" ", notices);
+		return Message.joined(" ", notices);
 	}
 
-	private static Optional<Integer> size(String typed, List<String> replaced) {
+	public static String sizeError(String typed) {
+		return sizeProblem(typed).english();
+	}
+
+	public List<String> replaced() {
+		return this.replacedAnswers.stream().map(Message::english).toList();
+	}
+
+	private static Optional<Integer> size(String typed, List<Message> replaced) {
 		try {
 			return typed.isBlank() ? Optional.empty() : Optional.of(StatedSize.read(typed));
 		}
 		catch (IllegalArgumentException ex) {
-			replaced.add(ex.getMessage() + ". " + Messages.text("size.ignored"));
+			replaced
+				.add(Message.of("input.sentence", InvalidInputException.reasonOf(ex)).then(Message.of("size.ignored")));
 			return Optional.empty();
 		}
 	}
@@ -173,16 +182,16 @@ public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integ
 	/** Adds the layout and the size that an inventory states. */
 	public GivenAnswers withInventory(Map<String, ?> inventory) {
 		return new GivenAnswers(this.answers, cluster(inventory).orElse(this.cluster), StatedSize.in(inventory),
-				this.replaced, this.canonical);
+				this.replacedAnswers, this.canonical);
 	}
 
 	public GivenAnswers with(Answers others) {
-		return new GivenAnswers(others, this.cluster, this.gigabytes, this.replaced, this.canonical);
+		return new GivenAnswers(others, this.cluster, this.gigabytes, this.replacedAnswers, this.canonical);
 	}
 
 	/** Adds notices about invalid input. */
-	public GivenAnswers with(List<String> alsoReplaced) {
-		List<String> all = new ArrayList<>(this.replaced);
+	public GivenAnswers with(List<Message> alsoReplaced) {
+		List<Message> all = new ArrayList<>(this.replacedAnswers);
 		all.addAll(alsoReplaced);
 		return new GivenAnswers(this.answers, this.cluster, this.gigabytes, all, this.canonical);
 	}

@@ -17,7 +17,7 @@ import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.InputError;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.hosts.PastedHost;
 import dev.pghaadvisor.web.hosts.PastedHosts;
 
@@ -37,7 +37,7 @@ final class PastedRows {
 
 	private final boolean running;
 
-	private final List<String> notes;
+	private final List<Message> notes;
 
 	private final List<InputError> questions = new ArrayList<>();
 
@@ -50,7 +50,7 @@ final class PastedRows {
 		this.notes = new ArrayList<>(pasted.skipped());
 	}
 
-	List<String> notes() {
+	List<Message> notes() {
 		return this.notes.stream().distinct().toList();
 	}
 
@@ -86,8 +86,7 @@ final class PastedRows {
 		backups(backups, standby);
 		second.rows().stream().filter(HostRow::isBackup).forEach(standby::add);
 		if (!this.pasted.doubt().isEmpty() && elsewhere.isEmpty()) {
-			this.questions
-				.add(new InputError("hosts", this.pasted.doubt(), List.of(Messages.text("hosts.one-cluster"))));
+			this.questions.add(new InputError("hosts", this.pasted.doubt(), List.of(Message.of("hosts.one-cluster"))));
 		}
 		virtualIp(hosts);
 		List<HostRow> rows = rows(first, hosts, byPosition);
@@ -110,9 +109,8 @@ final class PastedRows {
 				&& this.usual.advice().answers().answer("backups").source() == AnswerSource.DERIVED;
 	}
 
-	private static String note(PastedHost backup, boolean used) {
-		return (used ? "\"%s\" is the backup host." : "\"%s\" is a backup host that these answers don't use.")
-			.formatted(backup.title());
+	private static Message note(PastedHost backup, boolean used) {
+		return Message.of(used ? "hosts.backup-host" : "hosts.unused-backup-host", backup.title());
 	}
 
 	/**
@@ -136,11 +134,11 @@ final class PastedRows {
 		for (PastedHost host : hosts) {
 			if (!host.question().isEmpty()) {
 				this.questions.add(new InputError(site.name(rows.size()) + ".address", host.question(),
-						List.of("the one that the hosts use to reach each other")));
+						List.of(Message.of("valid.cluster-address"))));
 			}
 			if (host.isUnclear()) {
 				this.questions.add(new InputError(site.name(rows.size()) + "." + StatedRoles.FIELD,
-						Messages.text("hosts.unclear-role", host.unclear()), List.of()));
+						Message.of("hosts.unclear-role", host.unclear()), List.of()));
 			}
 			rows.add(new HostRow(host.fields(), host.isUnclear() ? Set.of() : roles.get(rows.size())));
 		}
@@ -185,15 +183,15 @@ final class PastedRows {
 		if (wanted && !this.pasted.vip().isEmpty()
 				&& !StringUtils.hasText(this.typed.getFirst(InventoryFields.VIP.id()))) {
 			this.typed.set(InventoryFields.VIP.id(), this.pasted.vip());
-			this.notes.add(Messages.text("hosts.pasted-vip"));
+			this.notes.add(Message.of("hosts.pasted-vip"));
 		}
 		else if (!this.pasted.vip().isEmpty()
 				&& !this.pasted.vip().equals(this.typed.getFirst(InventoryFields.VIP.id()))) {
-			this.notes.add(Messages.text("hosts.pasted-vip-unused", this.pasted.vip()));
+			this.notes.add(Message.of("hosts.pasted-vip-unused", this.pasted.vip()));
 		}
 		if (wanted && hosts.stream()
 			.anyMatch((host) -> CLOUD_ZONE.matcher(host.fields().getOrDefault("site", "")).matches())) {
-			this.notes.add(0, Messages.text("hosts.cloud-zones"));
+			this.notes.add(0, Message.of("hosts.cloud-zones"));
 		}
 	}
 

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.hosts.PastedHost;
 
 /**
@@ -22,7 +23,7 @@ import dev.pghaadvisor.web.hosts.PastedHost;
 record RoleProposal(List<Set<Role>> byPosition, Shape usual, boolean existingEtcd, boolean running) {
 
 	/** Returns each host's roles, and adds a note for each addition. */
-	List<Set<Role>> complete(List<PastedHost> hosts, List<String> notes) {
+	List<Set<Role>> complete(List<PastedHost> hosts, List<Message> notes) {
 		List<Set<Role>> roles = new ArrayList<>();
 		for (PastedHost host : hosts) {
 			roles.add(new HashSet<>(!host.roles().isEmpty() ? host.roles() : (roles.size() < this.byPosition.size())
@@ -31,7 +32,7 @@ record RoleProposal(List<Set<Role>> byPosition, Shape usual, boolean existingEtc
 		// The backup host has its own fields.
 		roles.forEach((host) -> host.remove(Role.PGBACKREST));
 		if (hosts.stream().allMatch((host) -> host.roles().isEmpty())) {
-			notes.add("The text states no roles, so these are suggestions.");
+			notes.add(Message.of("hosts.roles-suggested"));
 		}
 		if (this.running || !this.byPosition.isEmpty()) {
 			return roles;
@@ -50,10 +51,9 @@ record RoleProposal(List<Set<Role>> byPosition, Shape usual, boolean existingEtc
 		return roles;
 	}
 
-	private static void add(Role role, Stream<Set<Role>> hosts, List<String> notes) {
+	private static void add(Role role, Stream<Set<Role>> hosts, List<Message> notes) {
 		hosts.toList().forEach((host) -> host.add(role));
-		notes.add("The cluster needs more hosts with %s than the text names, so that role was added."
-			.formatted(role.programs().get(0)));
+		notes.add(Message.of("hosts.role-added", role.programs().get(0)));
 	}
 
 	private static long count(List<Set<Role>> roles, Role role) {

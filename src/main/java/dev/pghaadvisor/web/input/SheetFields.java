@@ -10,7 +10,7 @@ import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.questionnaire.InputError;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.yaml.PlainText;
 
 import org.springframework.util.LinkedMultiValueMap;
@@ -100,10 +100,10 @@ record SheetFields(HostSheet sheet) {
 				HostRow row = site.rows().get(index);
 				if (isUsed(row) && !row.has("address") && !this.sheet.isEmpty()) {
 					gaps.add(new InputError(site.name(index) + ".address",
-							Messages.text(site.isSecond() ? "hosts.no-standby" : "hosts.no-address"), List.of()));
+							Message.of(site.isSecond() ? "hosts.no-standby" : "hosts.no-address"), List.of()));
 				}
 				if (row.roles().isEmpty()) {
-					gaps.add(new InputError(site.name(index) + "." + StatedRoles.FIELD, Messages.text("hosts.no-role"),
+					gaps.add(new InputError(site.name(index) + "." + StatedRoles.FIELD, Message.of("hosts.no-role"),
 							List.of()));
 				}
 			}

@@ -9,6 +9,7 @@ import java.util.Map;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.report.view.CoverPage;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.text.Message;
 
 import org.springframework.util.MultiValueMap;
 
@@ -35,8 +36,8 @@ public final class TypedCoverPage {
 	public static List<InputError> errors(MultiValueMap<String, String> typed) {
 		return FIELDS.stream()
 			.filter((name) -> !name.equals(REVISES) && !CoverPage.fits(value(typed, name)))
-			.map((name) -> new InputError(name, "This is too long",
-					List.of("up to " + CoverPage.LONGEST + " characters")))
+			.map((name) -> new InputError(name, Message.of("invalid.too-long"),
+					List.of(Message.of("valid.characters", CoverPage.LONGEST))))
 			.toList();
 	}
 

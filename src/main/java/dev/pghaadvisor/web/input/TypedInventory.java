@@ -17,6 +17,8 @@ import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.text.InvalidInputException;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.hosts.PastedHosts;
 
 import org.springframework.util.MultiValueMap;
@@ -74,8 +76,7 @@ public final class TypedInventory {
 	}
 
 	static InputError unreadable(IllegalArgumentException ex) {
-		return new InputError("hosts", String.valueOf(ex.getMessage()),
-				List.of("one host per line, such as db1 10.0.0.11"));
+		return new InputError("hosts", InvalidInputException.reasonOf(ex), List.of(Message.of("valid.host-lines")));
 	}
 
 	/** Converts the API's format to form fields. */
@@ -141,19 +142,13 @@ public final class TypedInventory {
 	}
 
 	/** Returns a notice for each unknown field, up to five. */
-	public static List<String> unknown(MultiValueMap<String, String> typed) {
+	public static List<Message> unknown(MultiValueMap<String, String> typed) {
 		return typed.keySet()
 			.stream()
 			.filter((name) -> !FIELDS.contains(name) && !HOST_FIELD.matcher(name).matches())
 			.limit(5)
-			.map((name) -> "The field \"" + Printable.of(name) + "\" doesn't exist and was ignored.")
+			.map((name) -> Message.of("input.unknown-field", Printable.of(name)))
 			.toList();
-	}
-
-	/** Rewrites field paths for users: hosts[0].name becomes "host 1 (name)". */
-	public static String inWords(String message) {
-		return HOST_FIELD.matcher(message)
-			.replaceAll((field) -> "host " + (Integer.parseInt(field.group(1)) + 1) + " (" + field.group(2) + ")");
 	}
 
 	/** The fields of each host. */

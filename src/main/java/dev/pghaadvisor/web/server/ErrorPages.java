@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.text.Message;
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -72,10 +73,15 @@ public class ErrorPages extends AbstractErrorController {
 		response.setStatus(status.value());
 		// The failed page's model must not break the error page.
 		request.removeAttribute("view");
-		Map<String, Object> model = Map.of("status", status.value(), "title", status.getReasonPhrase(), "requestId",
+		Map<String, Object> model = Map.of("status", status.value(), "title", title(status), "requestId",
 				RequestId.current(), "errors", errors(request), "sent", sent(request));
 		ModelAndView page = resolveErrorView(request, response, status, model);
 		return (page != null) ? page : new ModelAndView("error", model);
+	}
+
+	private static Message title(HttpStatus status) {
+		return Message.find("http." + status.value())
+			.orElse(Message.plain(status.value() + " " + status.getReasonPhrase()));
 	}
 
 	@RequestMapping

@@ -3,7 +3,7 @@ package dev.pghaadvisor.web.server;
 import java.io.IOException;
 
 import dev.pghaadvisor.store.StoreDisk;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.slf4j.Logger;
@@ -33,7 +33,7 @@ public class StoreErrors {
 	void unavailable(RuntimeException ex, HttpServletRequest request, HttpServletResponse response) throws IOException {
 		tell(ex, response);
 		if (this.disk.isFull()) {
-			ErrorPages.explain(Messages.text("error.disk-full"), request);
+			ErrorPages.explain(Message.of("error.disk-full").english(), request);
 		}
 		response.sendError(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
 	}

@@ -8,14 +8,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.questionnaire.InputError;
+import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.request.Printable;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.hosts.PastedHosts;
 import dev.pghaadvisor.web.input.FormField;
 import dev.pghaadvisor.web.input.TypedInventory;
@@ -27,14 +27,6 @@ final class FormReader {
 
 	private static final Pattern LINE = Pattern
 		.compile("(?:databaseRoles|postgresqlSettings|pgHba|logicalSlots|standbyHosts)\\[([0-9]{1,5})\\]");
-
-	/**
-	 * Generic messages that the form omits, because the "Enter ..." hint already covers
-	 * them. For a list, the form still shows the message, because it identifies the
-	 * invalid entry.
-	 */
-	private static final Pattern GENERIC_MESSAGE = Pattern
-		.compile("(?s)\".*\" is not an? .*|.* is out of range|This is too long");
 
 	/** Fields that have no default, with their examples. */
 	private static final Map<String, String> REQUIRED = Map.of("vip", "192.0.2.100", "standbyVip", "198.51.100.100",
@@ -80,37 +72,40 @@ final class FormReader {
 				|| field == InventoryFields.BALANCER_CIDRS && this.plan.subnets().areProxied()
 				|| field == InventoryFields.ETCD_ENDPOINTS && this.plan.shape().hasExistingEtcd();
 		boolean missing = required && value.isBlank();
-		String error = take(name).stream()
+		List<Message> errors = take(name).stream()
 			.filter((one) -> !missing || this.urgent.test(one))
 			.map((one) -> sentence(one, missing && REQUIRED.containsKey(name)))
 			.distinct()
 			.limit(missing ? 1 : Long.MAX_VALUE)
-			.collect(Collectors.joining("\n"));
+			.toList();
 		return new FormField(name, id(name), field.label(),
-				field.hint(this.plan.inventory(), this.plan.advice().settings()), Printable.seen(value), error,
-				field.isInLines(), sample, required);
+				field.hint(this.plan.inventory(), this.plan.advice().settings()), Printable.seen(value),
+				Message.joined("\n", errors), field.isInLines(), sample, required);
 	}
 
 	FormField field(String name, String label, String hint) {
+		return field(name, Message.plain(label), Message.plain(hint));
+	}
+
+	FormField field(String name, Message label, Message hint) {
 		return new FormField(name, id(name), label, hint,
 				Printable.seen(Objects.toString(this.typed.getFirst(name), "")),
-				String.join("\n", sentences(take(name))));
+				Message.joined("\n", messages(take(name))));
 	}
 
 	/** The text box for pasted hosts, with any errors in those hosts. */
 	FormField pasted() {
-		List<String> sentences = TypedInventory.isPasted(this.typed) ? sentences(take("hosts")) : List.of();
-		return new FormField(PastedHosts.FIELD, PastedHosts.FIELD, "Names and addresses", "",
+		List<Message> sentences = TypedInventory.isPasted(this.typed) ? messages(take("hosts")) : List.of();
+		return new FormField(PastedHosts.FIELD, PastedHosts.FIELD, Message.of("field.pasted"), Message.NONE,
 				Printable.seen(Objects.toString(this.typed.getFirst(PastedHosts.FIELD), "")),
-				String.join("\n", sentences));
+				Message.joined("\n", sentences));
 	}
 
 	/**
 	 * Shows a field's errors at another input, which is where the user typed the value.
 	 */
 	void move(String from, Function<InputError, String> to) {
-		this.unplaced.replaceAll((error) -> error.field().equals(from)
-				? new InputError(to.apply(error), error.message(), error.valid()) : error);
+		this.unplaced.replaceAll((error) -> error.field().equals(from) ? error.at(to.apply(error)) : error);
 	}
 
 	private List<InputError> take(String name) {
@@ -127,6 +122,10 @@ final class FormReader {
 	}
 
 	static List<String> sentences(List<InputError> errors) {
+		return messages(errors).stream().map(Message::english).toList();
+	}
+
+	static List<Message> messages(List<InputError> errors) {
 		return errors.stream().map((error) -> sentence(error, false)).distinct().toList();
 	}
 
@@ -134,19 +133,23 @@ final class FormReader {
 		return name.replaceAll("[\\[\\].]+", "-");
 	}
 
-	private static String sentence(InputError error, boolean empty) {
-		if (error.field().equals(InventoryFields.KEPT_HOST.id()) && !error.valid().isEmpty()) {
-			// The form has radio buttons, so there is nothing to enter.
-			return error.message() + ". " + Messages.text("field.kept-host.choose");
+	private static Message sentence(InputError error, boolean empty) {
+		if (error.field().equals(InventoryFields.KEPT_HOST.id()) && !error.expected().isEmpty()) {
+			return error.sentence().then(Message.of("field.kept-host.choose"));
 		}
+		Message sentence = error.sentence().when(!empty && !requestSaysAll(error)).then(error.request());
 		Matcher line = LINE.matcher(error.field());
-		String where = line.matches() ? "Line " + (Integer.parseInt(line.group(1)) + 1) + ": " : "";
-		String enter = String.join(", ", error.valid());
-		boolean saysAll = enter.contains(" ") && !error.field().endsWith("]")
-				&& GENERIC_MESSAGE.matcher(error.message()).matches();
-		return (where + ((saysAll || empty) ? "" : TypedInventory.inWords(error.message()) + ". ")
-				+ (enter.isEmpty() ? "" : "Enter " + enter + "."))
-			.strip();
+		return line.matches() ? Message.of("input.line", Integer.parseInt(line.group(1)) + 1, sentence) : sentence;
+	}
+
+	/**
+	 * A reason whose key starts with "invalid." adds nothing to a description of the
+	 * valid values. It is still needed beside a corrected name, and to identify a list's
+	 * entry.
+	 */
+	private static boolean requestSaysAll(InputError error) {
+		return error.reason().key().startsWith("invalid.") && !Shown.isShortenedIn(error.reason())
+				&& !error.choices().key().isEmpty() && !error.field().endsWith("]");
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.request.Printable;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.FormField;
 import dev.pghaadvisor.web.input.TypedCoverPage;
 
@@ -18,9 +19,9 @@ record Sharing(MultiValueMap<String, String> typed) {
 	private static final String ADDRESSES = "addresses";
 
 	public List<FormField> header() {
-		return List.of(field("purpose", "Purpose", "The application or system that needs the cluster."),
-				field("madeFor", "For", "The person or group making the decision."),
-				field("madeBy", "By", "The person proposing the design."));
+		return List.of(field("purpose", "field.purpose", "field.purpose.hint"),
+				field("madeFor", "field.made-for", "field.made-for.hint"),
+				field("madeBy", "field.made-by", "field.made-by.hint"));
 	}
 
 	/**
@@ -51,8 +52,8 @@ record Sharing(MultiValueMap<String, String> typed) {
 	}
 
 	private FormField field(String name, String label, String hint) {
-		return new FormField(name, name, label, hint, Printable.seen(Objects.toString(this.typed.getFirst(name), "")),
-				"");
+		return new FormField(name, name, Message.of(label), Message.of(hint),
+				Printable.seen(Objects.toString(this.typed.getFirst(name), "")), Message.NONE);
 	}
 
 }

@@ -28,4 +28,9 @@ final class InventoryFixtures {
 		return ex.errors();
 	}
 
+	/** The errors as the API words them. */
+	static List<InputError> english(List<InputError> errors) {
+		return errors.stream().map((error) -> new InputError(error.field(), error.message(), error.valid())).toList();
+	}
+
 }

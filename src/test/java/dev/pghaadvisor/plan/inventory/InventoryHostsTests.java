@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static dev.pghaadvisor.plan.inventory.InventoryFixtures.FULL;
 import static dev.pghaadvisor.plan.inventory.InventoryFixtures.SIMPLE;
+import static dev.pghaadvisor.plan.inventory.InventoryFixtures.english;
 import static dev.pghaadvisor.plan.inventory.InventoryFixtures.errors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -32,7 +33,7 @@ class InventoryHostsTests {
 
 	@Test
 	void reportsTheExpectedNumberOfHosts() {
-		assertThat(errors(SIMPLE, Map.of("hosts", List.of(Map.of())))).containsExactly(new InputError("hosts",
+		assertThat(english(errors(SIMPLE, Map.of("hosts", List.of(Map.of()))))).containsExactly(new InputError("hosts",
 				"Your answers require 3 hosts, not 1. A safe leader election needs at least three hosts. For fewer, change your answer on the number of hosts",
 				List.of("3 hosts in the order pg1, pg2, pg3")));
 		assertThat(errors(SIMPLE, Map.of("size", "simple-3", "hosts", List.of(Map.of(), Map.of(), Map.of(), Map.of()))))
@@ -55,7 +56,7 @@ class InventoryHostsTests {
 
 	@Test
 	void virtualIpDiffersFromAllHostAddresses() {
-		assertThat(errors(SIMPLE, Map.of("vip", "192.0.2.12/24"))).containsExactly(
+		assertThat(english(errors(SIMPLE, Map.of("vip", "192.0.2.12/24")))).containsExactly(
 				new InputError("vip", "192.0.2.12 is already used in hosts[1].address", List.of("an unused address")));
 		assertThat(errors(FULL, Map.of("vip", "192.0.2.22/24"))).extracting(InputError::field).containsExactly("vip");
 	}

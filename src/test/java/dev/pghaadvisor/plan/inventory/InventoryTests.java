@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import static dev.pghaadvisor.plan.inventory.InventoryFixtures.FULL;
 import static dev.pghaadvisor.plan.inventory.InventoryFixtures.SIMPLE;
+import static dev.pghaadvisor.plan.inventory.InventoryFixtures.english;
 import static dev.pghaadvisor.plan.inventory.InventoryFixtures.errors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -76,13 +77,13 @@ class InventoryTests {
 
 	@Test
 	void rejectsANumberInATextField() {
-		assertThat(errors(SIMPLE, Map.of("cluster", 5))).containsExactly(
-				new InputError("cluster", "The value must be text, not the number \"5\"", List.of(ClusterName.VALID)));
+		assertThat(english(errors(SIMPLE, Map.of("cluster", 5)))).containsExactly(new InputError("cluster",
+				"The value must be text, not the number \"5\"", List.of(ClusterName.VALID.english())));
 	}
 
 	@Test
 	void rejectsNonNumericText() {
-		assertThat(errors(SIMPLE, Map.of("walDiskGb", "much"))).containsExactly(new InputError("walDiskGb",
+		assertThat(english(errors(SIMPLE, Map.of("walDiskGb", "much")))).containsExactly(new InputError("walDiskGb",
 				"\"much\" is not a number", List.of("a whole number from 1 to 65536, in GB")));
 	}
 
@@ -215,8 +216,9 @@ class InventoryTests {
 						"interface", "eth0:1", "hosts", List.of(Map.of("name", "pg node (1)"), Map.of(), Map.of()))))
 			.extracting(InputError::field, InputError::valid)
 			.containsExactlyInAnyOrder(tuple("cluster", List.of("Buro-Strasse-2")),
-					tuple("interface", List.of(InterfaceName.VALID)), tuple("database", List.of("my_app")),
-					tuple("applicationUser", List.of(SqlName.VALID)), tuple("hosts[0].name", List.of("pg-node-1")));
+					tuple("interface", List.of(InterfaceName.VALID.english())), tuple("database", List.of("my_app")),
+					tuple("applicationUser", List.of(SqlName.VALID.english())),
+					tuple("hosts[0].name", List.of("pg-node-1")));
 	}
 
 	@Test

@@ -75,7 +75,7 @@ class RealHostsTests {
 		List<Map<String, String>> hosts = hosts("10.8.0.11", "10.8.0.12", "10.8.0.13");
 		for (Map<String, ?> inventory : List.of(Map.of("hosts", hosts),
 				Map.of("hosts", hosts, "vip", "192.0.2.100/24"))) {
-			assertThat(errors(SIMPLE, inventory)).containsExactly(new InputError("vip",
+			assertThat(InventoryFixtures.english(errors(SIMPLE, inventory))).containsExactly(new InputError("vip",
 					"192.0.2.100/24 is an example address", List.of("an unused address in 10.8.0.0/24")));
 		}
 	}

@@ -13,6 +13,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.TimeLimited;
+import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -150,10 +151,11 @@ class PastedHostsTests {
 		PastedHost host = PastedHosts.read("a 10.1.0.1 10.2.0.1").hosts().get(0);
 
 		assertThat(host.fields()).containsEntry("address", "");
-		assertThat(host.question()).contains("10.1.0.1, 10.2.0.1");
-		assertThat(PastedHosts.read("shop_db:\n  hosts:\n    10.0.0.1:\ncrm_db:\n  hosts:\n    10.0.1.1:").doubt())
-			.contains("10.0.0.1 and 10.0.1.1");
-		assertThat(PastedHosts.read("[pg_primary]\n10.0.0.1\n[pg_replicas]\n10.0.0.2").doubt()).isEmpty();
+		assertThat(host.question().english()).contains("10.1.0.1, 10.2.0.1");
+		assertThat(PastedHosts.read("shop_db:\n  hosts:\n    10.0.0.1:\ncrm_db:\n  hosts:\n    10.0.1.1:")
+			.doubt()
+			.english()).contains("10.0.0.1 and 10.0.1.1");
+		assertThat(PastedHosts.read("[pg_primary]\n10.0.0.1\n[pg_replicas]\n10.0.0.2").doubt().english()).isEmpty();
 	}
 
 	@ParameterizedTest
@@ -167,7 +169,8 @@ class PastedHostsTests {
 	void listsWhatItSkipsWithoutItsPasswords() {
 		assertThat(PastedHosts
 			.read("[web]\nweb[01:60]\n[db]\na ip=10.0.0.1 ansible_password=hunter2\n[all:vars]\nbecome_pass hunter2")
-			.skipped()).hasSize(62)
+			.skipped()).map(Message::english)
+			.hasSize(62)
 			.anyMatch((line) -> line.startsWith("\"web07\" was skipped"))
 			.anyMatch((line) -> line.startsWith("Line 6"))
 			.anyMatch((line) -> line.endsWith("ansible_password"))
@@ -194,7 +197,7 @@ class PastedHostsTests {
 			.read("Name,Note,IP,Role\na,\"19\"\", left\",10.0.0.1,\"postgres\netcd\"\nb,,10.0.0.2,haproxy\nthe end");
 		assertThat(pasted.hosts()).map(PastedHost::roles)
 			.containsExactly(Set.of(Role.POSTGRESQL, Role.ETCD), Set.of(Role.HAPROXY));
-		assertThat(pasted.skipped()).anyMatch((note) -> note.startsWith("Line 5"));
+		assertThat(pasted.skipped()).map(Message::english).anyMatch((note) -> note.startsWith("Line 5"));
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> PastedHosts.read("Name,IP\na,10.0.0.1\n\"b,10.0.0.2\nc,10.0.0.3"))
 			.withMessageContaining("Line 3");

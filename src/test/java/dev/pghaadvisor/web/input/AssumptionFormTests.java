@@ -50,7 +50,7 @@ class AssumptionFormTests {
 		assertThat(form.typed()).isEqualTo(TypedAssumptions.NONE);
 		assertThat(form.wrong()).singleElement().satisfies((field) -> {
 			assertThat(field.value()).isEqualTo(typed);
-			assertThat(field.error()).contains("thousands separator");
+			assertThat(field.error().english()).contains("thousands separator");
 		});
 	}
 
@@ -96,7 +96,7 @@ class AssumptionFormTests {
 		AssumptionForm form = of(Map.of("assume-crash", typed, "assume-mistake", "3"));
 		assertThat(form.wrong()).singleElement().satisfies((field) -> {
 			assertThat(field.value()).isEqualTo(typed);
-			assertThat(field.error()).contains("Until then, 2 is used", "from 0 to 366", "such as 0.5");
+			assertThat(field.error().english()).contains("Until then, 2 is used", "from 0 to 366", "such as 0.5");
 			assertThat(form.event(field)).isEqualTo(Event.CRASH.title(PLAN.shape()));
 		});
 		assertThat(form.typed().perYear()).doesNotContainKey(Event.CRASH);

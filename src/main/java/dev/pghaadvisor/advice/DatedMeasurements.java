@@ -1,5 +1,6 @@
 package dev.pghaadvisor.advice;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -7,7 +8,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.intent.ImpliedAnswers;
 import dev.pghaadvisor.advice.intent.Intent;
@@ -33,8 +33,8 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.text.Decimal;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /** Lab measurements, and whether each one matches the current generated files. */
@@ -111,27 +111,27 @@ final class DatedMeasurements {
 		}
 		Timers timers = Timers.of(facts.patroni(), facts.synchronous(), balancer, facts.probes());
 		Shape recorded = shape.withoutAddOns();
-		List<String> sentences = new ArrayList<>();
+		List<Message> sentences = new ArrayList<>();
 		this.measurements.of(recorded, timers)
 			.forEach((one) -> sentences.addAll(sentences(one.evidence(), shape.addOns())));
 		return new DesignForecast(cluster,
-				this.measurements.beside(forecasts, recorded, timers, this::withEarlierFiles), sentences,
-				this.measurements.outages(recorded, timers));
+				this.measurements.beside(forecasts, recorded, timers, this::withEarlierFiles),
+				sentences.stream().map(Message::english).toList(), this.measurements.outages(recorded, timers));
 	}
 
-	private List<String> sentences(Evidence evidence, AddOns addOns) {
+	private List<Message> sentences(Evidence evidence, AddOns addOns) {
 		boolean earlierFiles = withEarlierFiles(evidence);
-		List<String> sentences = new ArrayList<>();
+		List<Message> sentences = new ArrayList<>();
 		List<DrillSummary> drills = evidence.drills().stream().map(DrillSummary::new).toList();
-		sentences.add(Messages.text(earlierFiles ? "measured.recorded-earlier" : "measured.recorded",
+		sentences.add(Message.of(earlierFiles ? "measured.recorded-earlier" : "measured.recorded",
 				evidence.recorded().toString(), evidence.shape().platform().title(), evidence.programs()));
 		sentences.add(lost(drills));
 		if (evidence.timers().synchronousMode() && !evidence.timers().strict() && !evidence.timers().quorum()) {
-			sentences.add(Messages.text("measured.earlier-loss"));
+			sentences.add(Message.of("measured.earlier-loss"));
 		}
 		drills.stream().filter((drill) -> drill.scenario() == Scenario.SWITCHOVER).forEach((drill) -> {
-			sentences.add((drill.readOnlyErrors() == 0) ? Messages.text("measured.no-read-only") : Messages
-				.text("measured.read-only", drill.readOnlyErrors(), String.valueOf(drill.readOnlySeconds())));
+			sentences.add((drill.readOnlyErrors() == 0) ? Message.of("measured.no-read-only")
+					: Message.of("measured.read-only", drill.readOnlyErrors(), exact(drill.readOnlySeconds())));
 		});
 		drills.stream()
 			.filter((drill) -> drill.scenario() == Scenario.LEADER_VMPAUSE)
@@ -139,40 +139,43 @@ final class DatedMeasurements {
 			.filter((sentence) -> !sentence.isEmpty())
 			.forEach(sentences::add);
 		if (!evidence.versions().containsKey("pgbackrest") && !addOns.equals(AddOns.NONE)) {
-			sentences.add(Messages.text("measured.no-add-ons"));
+			sentences.add(Message.of("measured.no-add-ons"));
 		}
 		else if (addOns.pooled()) {
-			sentences.add(Messages.text("measured.no-pooler"));
+			sentences.add(Message.of("measured.no-pooler"));
 		}
-		sentences.add(Messages.text("measured.all-runs"));
+		sentences.add(Message.of("measured.all-runs"));
 		return List.copyOf(sentences);
 	}
 
-	private static String lost(List<DrillSummary> drills) {
+	private static Message lost(List<DrillSummary> drills) {
 		int runs = drills.stream().mapToInt(DrillSummary::runs).sum();
 		int lost = drills.stream().mapToInt(DrillSummary::lostWrites).sum();
 		if (lost == 0) {
-			return Messages.text("measured.nothing-lost", runs);
+			return Message.of("measured.nothing-lost", runs);
 		}
-		return Messages.text("measured.lost", lost, runs,
-				drills.stream()
+		return Message.of("measured.lost", lost, runs,
+				Message.joined(", ", drills.stream()
 					.filter((drill) -> drill.lostWrites() > 0)
-					.map((drill) -> Messages.text("measured.lost-in", drill.lostWrites(), drill.scenario().title()))
-					.collect(Collectors.joining(", ")));
+					.map((drill) -> Message.of("measured.lost-in", drill.lostWrites(), drill.scenario().title()))
+					.toList()));
 	}
 
 	/**
-	 * Describes the split brain that occurred when a paused leader resumed. Returns an
-	 * empty string if no split brain occurred.
+	 * Describes the split brain that occurred when a paused leader resumed. Returns no
+	 * text if no split brain occurred.
 	 */
-	private static String afterPause(DrillSummary drill) {
+	private static Message afterPause(DrillSummary drill) {
 		if (drill.twoWritableLeadersSeconds() == 0 && drill.lostWrites() == 0) {
-			return "";
+			return Message.NONE;
 		}
 		return Message.of("measured.paused")
 			.then(Message.of((drill.lostWrites() == 0) ? "measured.two-writers" : "measured.two-writers-lost",
-					String.valueOf(drill.twoWritableLeadersSeconds()), drill.lostWrites(), drill.runs()))
-			.english();
+					exact(drill.twoWritableLeadersSeconds()), drill.lostWrites(), drill.runs()));
+	}
+
+	private static Decimal exact(double seconds) {
+		return new Decimal(BigDecimal.valueOf(seconds));
 	}
 
 }

@@ -24,7 +24,7 @@ public record Answer(Question question, Reply reply, Message reason, List<Messag
 		}
 
 		Answer answer(Reply reply, String reason, Object... arguments) {
-			return new Answer(this, reply, Message.of("because." + reason, arguments), List.of(), List.of());
+			return new Answer(this, reply, Message.of(reason, arguments), List.of(), List.of());
 		}
 
 	}
@@ -41,8 +41,7 @@ public record Answer(Question question, Reply reply, Message reason, List<Messag
 
 	Answer provided(String condition, Object... arguments) {
 		return new Answer(this.question, this.reply, this.reason,
-				Stream.concat(this.conditions.stream(), Stream.of(Message.of("provided." + condition, arguments)))
-					.toList(),
+				Stream.concat(this.conditions.stream(), Stream.of(Message.of(condition, arguments))).toList(),
 				this.lines);
 	}
 

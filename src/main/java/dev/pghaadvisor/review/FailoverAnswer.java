@@ -84,7 +84,8 @@ record FailoverAnswer(Assessment cluster) {
 				.causing(impact)
 				.stream()
 				.map((place) -> new Obstacle(check.id(),
-						answer(certain ? Reply.NO : Reply.UNKNOWN, certain ? "finding" : "doubt", check.title())
+						answer(certain ? Reply.NO : Reply.UNKNOWN, certain ? "because.finding" : "because.doubt",
+								check.title())
 							.quoting(List.of(new Quote(place.file(), place.line(), place.text()))))))
 			.findFirst();
 	}
@@ -96,12 +97,11 @@ record FailoverAnswer(Assessment cluster) {
 		Link link = this.cluster.wiring().blame().cause(weakest());
 		Message title = this.cluster.verdict(link.check()).check().title();
 		Answer answer = link.why().equals("majority")
-				? answer(Reply.NO, "dcs-with-leader", this.cluster.dcs(), link.to())
-				: answer(Reply.NO, "link", title, link.reason());
+				? answer(Reply.NO, "because.dcs-with-leader", this.cluster.dcs(), link.to())
+				: answer(Reply.NO, "because.link", title, link.reason());
 		if (state != State.BROKEN || (link.check().equals(Link.REJECTED) && link.state() != State.BROKEN)) {
-			answer = answer(Reply.UNKNOWN,
-					link.check().matches("config-rejected|no-failover-candidate") ? "line-doubt" : "link-doubt", title,
-					link.reason());
+			answer = answer(Reply.UNKNOWN, link.check().matches("config-rejected|no-failover-candidate")
+					? "because.line-doubt" : "because.link-doubt", title, link.reason());
 		}
 		List<Wiring.Loss> losses = this.cluster.wiring().losses();
 		List<String> fatal = losses.stream()
@@ -110,16 +110,16 @@ record FailoverAnswer(Assessment cluster) {
 			.toList();
 		boolean some = !fatal.isEmpty() && fatal.size() < this.cluster.wiring().members().size();
 		return Optional.of(new Obstacle(link.check(),
-				answer.providedIf(some, "leaders", String.join(", ", fatal))
+				answer.providedIf(some, "provided.leaders", String.join(", ", fatal))
 					.providedIf(link.why().equals("majority") && this.cluster.setup().otherDcs().isPresent(),
-							"listed-servers")
+							"provided.listed-servers")
 					.quoting(link.lines().stream().map(Quote::of).toList())));
 	}
 
 	Answer answer() {
 		return obstacle().map(Obstacle::answer)
 			.or(this::unclear)
-			.or(() -> gap().map((need) -> answer(Reply.UNKNOWN, "missing", need)))
+			.or(() -> gap().map((need) -> answer(Reply.UNKNOWN, "because.missing", need)))
 			.orElseGet(this::promise);
 	}
 
@@ -130,7 +130,7 @@ record FailoverAnswer(Assessment cluster) {
 			.map((need) -> need.given(this.cluster.setup()))
 			.filter((need) -> link.isUnclear() || (link.state() == State.UNKNOWN && !link.lines().isEmpty()
 					&& Set.of(Need.LINE, Need.SCRIPT_TEST, Need.SETTING).contains(need)))
-			.map((need) -> answer(Reply.UNKNOWN, "missing", need.what())
+			.map((need) -> answer(Reply.UNKNOWN, "because.missing", need.what())
 				.quoting(link.lines().stream().map(Quote::of).toList()));
 	}
 
@@ -161,7 +161,7 @@ record FailoverAnswer(Assessment cluster) {
 		Wiring wiring = this.cluster.wiring();
 		Forecast lost = this.cluster.prediction().of(Scenario.LEADER_POWEROFF).orElseThrow();
 		if (lost.unbounded()) {
-			return answer(Reply.UNKNOWN, "missing", Need.LIST.what());
+			return answer(Reply.UNKNOWN, "because.missing", Need.LIST.what());
 		}
 		List<String> alike = wiring.members()
 			.stream()
@@ -169,22 +169,25 @@ record FailoverAnswer(Assessment cluster) {
 			.map(Member::name)
 			.toList();
 		Answer yes = answer(Reply.YES,
-				setup.shared().isStandbyCluster() ? "standby" : !setup.containers().isEmpty() ? "container" : "resumes",
+				setup.shared().isStandbyCluster() ? "because.standby"
+						: !setup.containers().isEmpty() ? "because.container" : "because.resumes",
 				Math.round(lost.expected()))
-			.provided("majority", this.cluster.dcs());
-		return yes.providedIf(!alike.isEmpty(), "alike", String.join(", ", alike))
-			.providedIf(setup.list().isEmpty() || setup.shared().at("check_timeline").isOn(), "replica")
-			.providedIf(anyMember((file) -> file.at("watchdog/mode").word().startsWith("require"))
-					&& setup.companions().state("watchdog").size() < wiring.members().size(), "watchdog")
-			.providedIf(anyMember((file) -> setup.managed(file, "pre_promote").isSet()), "pre-promote")
-			.providedIf(!setup.streams() && anyMember(FailoverAnswer::restrictsLogin), "login")
+			.provided("provided.majority", this.cluster.dcs());
+		return yes.providedIf(!alike.isEmpty(), "provided.alike", String.join(", ", alike))
+			.providedIf(setup.list().isEmpty() || setup.shared().at("check_timeline").isOn(), "provided.replica")
+			.providedIf(
+					anyMember((file) -> file.at("watchdog/mode").word().startsWith("require"))
+							&& setup.companions().state("watchdog").size() < wiring.members().size(),
+					"provided.watchdog")
+			.providedIf(anyMember((file) -> setup.managed(file, "pre_promote").isSet()), "provided.pre-promote")
+			.providedIf(!setup.streams() && anyMember(FailoverAnswer::restrictsLogin), "provided.login")
 			.providedIf(Stream.of("replication-login-fails", "vrrp-peers-differ")
 				.flatMap((id) -> this.cluster.verdict(id).missing().stream())
-				.anyMatch(Set.of(Need.HIDDEN, Need.PASSWORDS)::contains), "hidden")
-			.providedIf(setup.writeVips().stream().anyMatch(VrrpInstance::lacksScript), "script")
-			.providedIf(layout.design().isEmpty(), "drivers")
-			.providedIf(layout.proxied() && !layout.hasVip(), "proxy")
-			.providedIf(!setup.containers().isEmpty(), "containers");
+				.anyMatch(Set.of(Need.HIDDEN, Need.PASSWORDS)::contains), "provided.hidden")
+			.providedIf(setup.writeVips().stream().anyMatch(VrrpInstance::lacksScript), "provided.script")
+			.providedIf(layout.design().isEmpty(), "provided.drivers")
+			.providedIf(layout.proxied() && !layout.hasVip(), "provided.proxy")
+			.providedIf(!setup.containers().isEmpty(), "provided.containers");
 	}
 
 	private boolean anyMember(Predicate<PatroniFile> test) {

@@ -11,20 +11,20 @@ import dev.pghaadvisor.text.Message;
 /** The answers that can open a review, worst first. The order is our judgement. */
 enum Headline {
 
-	NO_FAILOVER("no-failover", Question.FAILOVER, Reply.NO, ""),
+	NO_FAILOVER("headline.no-failover", Question.FAILOVER, Reply.NO, ""),
 
-	DOUBTFUL_FAILOVER("doubtful-failover", Question.FAILOVER, Reply.UNKNOWN, "doubt"),
+	DOUBTFUL_FAILOVER("headline.doubtful-failover", Question.FAILOVER, Reply.UNKNOWN, "doubt"),
 
 	/** Asynchronous replication is a choice, so only a finding counts. */
-	LOSS("loss", Question.COMMIT_LOSS, Reply.YES, "finding"),
+	LOSS("headline.loss", Question.COMMIT_LOSS, Reply.YES, "finding"),
 
-	STRANGER("stranger", Question.STRANGER, Reply.YES, ""),
+	STRANGER("headline.stranger", Question.STRANGER, Reply.YES, ""),
 
-	NO_RESTORE("no-restore", Question.RESTORE, Reply.NO, ""),
+	NO_RESTORE("headline.no-restore", Question.RESTORE, Reply.NO, ""),
 
-	UNKNOWN_FAILOVER("unknown-failover", Question.FAILOVER, Reply.UNKNOWN, "missing"),
+	UNKNOWN_FAILOVER("headline.unknown-failover", Question.FAILOVER, Reply.UNKNOWN, "missing"),
 
-	FAILOVER("failover", Question.FAILOVER, Reply.YES, "");
+	FAILOVER("headline.failover", Question.FAILOVER, Reply.YES, "");
 
 	private final String key;
 
@@ -35,7 +35,7 @@ enum Headline {
 	private final String reason;
 
 	Headline(String key, Question question, Reply reply, String reason) {
-		this.key = "headline." + key;
+		this.key = key;
 		this.question = question;
 		this.reply = reply;
 		this.reason = reason;

@@ -170,7 +170,10 @@ public record Review(@Nullable Design design, List<Verdict> verdicts, List<Setup
 	}
 
 	public Message designTitle() {
-		return Message.of("headline.design-" + ((this.design != null) ? this.design.id() : "unknown"));
+		if (this.design == null) {
+			return Message.of("headline.design-unknown");
+		}
+		return Message.of((this.design == Design.FULL) ? "headline.design-full" : "headline.design-simple");
 	}
 
 	public Message tally() {

@@ -28,35 +28,36 @@ record SafetyAnswers(Assessment cluster) {
 		Optional<Message> finding = unboundedLoss()
 			.or(() -> this.cluster.found("sync-not-effective", "data-not-persistent"));
 		if (finding.isPresent()) {
-			return question.answer(Reply.YES, "finding", finding.get());
+			return question.answer(Reply.YES, "because.finding", finding.get());
 		}
 		if (!shared.knows("synchronous_mode") || (shared.isSynchronous() && !shared.knows("synchronous_mode_strict"))) {
-			return question.answer(Reply.UNKNOWN, "missing", Need.SHOW_CONFIG.what());
+			return question.answer(Reply.UNKNOWN, "because.missing", Need.SHOW_CONFIG.what());
 		}
 		if (!shared.isSynchronous() || shared.isStandbyCluster()) {
-			return question.answer(Reply.YES, "asynchronous");
+			return question.answer(Reply.YES, "because.asynchronous");
 		}
 		if (!shared.at("synchronous_mode_strict").isOn()) {
-			return question.answer(Reply.YES, "not-strict");
+			return question.answer(Reply.YES, "because.not-strict");
 		}
-		return !this.cluster.waitsAtOnce() ? question.answer(Reply.YES, "strict-gap").provided("no-base-conf")
+		return !this.cluster.waitsAtOnce()
+				? question.answer(Reply.YES, "because.strict-gap").provided("provided.no-base-conf")
 				: this.cluster.missing("durability-off")
-					.map((need) -> question.answer(Reply.UNKNOWN, "missing", need))
-					.orElse(question.answer(Reply.NO, "strict").provided("one-copy"));
+					.map((need) -> question.answer(Reply.UNKNOWN, "because.missing", need))
+					.orElse(question.answer(Reply.NO, "because.strict").provided("provided.one-copy"));
 	}
 
 	Answer restore() {
 		Question question = Question.RESTORE;
 		if (this.cluster.setup().shared().isStandbyCluster()) {
-			return question.answer(Reply.UNKNOWN, "source-backups");
+			return question.answer(Reply.UNKNOWN, "because.source-backups");
 		}
 		return this.cluster.found("backup-missing", "archiver-failing", "backup-config-mismatch", "archive-unsafe")
-			.map((title) -> question.answer(Reply.NO, "finding", title).provided("no-other-backups"))
+			.map((title) -> question.answer(Reply.NO, "because.finding", title).provided("provided.no-other-backups"))
 			.or(() -> this.cluster.found("backup-on-member")
-				.map((title) -> question.answer(Reply.UNKNOWN, "doubt", title)))
+				.map((title) -> question.answer(Reply.UNKNOWN, "because.doubt", title)))
 			.or(() -> this.cluster.missing("backup-missing", "archive-unsafe", "archiver-failing", "backup-on-member")
-				.map((need) -> question.answer(Reply.UNKNOWN, "missing", need)))
-			.orElse(question.answer(Reply.YES, "backed-up").provided("tested"));
+				.map((need) -> question.answer(Reply.UNKNOWN, "because.missing", need)))
+			.orElse(question.answer(Reply.YES, "because.backed-up").provided("provided.tested"));
 	}
 
 	Answer stranger() {
@@ -65,18 +66,18 @@ record SafetyAnswers(Assessment cluster) {
 		boolean open = this.cluster.verdict("hba-open-to-all").isFound();
 		return this.cluster.found("hba-trust-remote", "pgbouncer-no-password")
 			.or(() -> this.cluster.found("password-from-sample").filter((title) -> open))
-			.map((title) -> question.answer(Reply.YES, "finding", title))
+			.map((title) -> question.answer(Reply.YES, "because.finding", title))
 			.or(() -> this.cluster.found("restapi-unprotected", "etcd-unprotected")
-				.map((title) -> question.answer(Reply.YES, "takes-over", title)))
-			.map((yes) -> yes.provided("reachable"))
+				.map((title) -> question.answer(Reply.YES, "because.takes-over", title)))
+			.map((yes) -> yes.provided("provided.reachable"))
 			.or(() -> this.cluster.found("password-from-sample")
-				.map((title) -> question.answer(Reply.UNKNOWN, "doubt", title)))
+				.map((title) -> question.answer(Reply.UNKNOWN, "because.doubt", title)))
 			.or(() -> this.cluster.missing("hba-trust-remote", "restapi-unprotected", "etcd-unprotected")
 				.or(() -> this.cluster.missing("pgbouncer-no-password").filter((need) -> !setup.pgbouncer().isEmpty()))
-				.map((need) -> question.answer(Reply.UNKNOWN, "missing", need)))
-			.orElse(question.answer(Reply.NO, "guarded")
-				.provided(open ? "passwords-open" : "passwords")
-				.providedIf(setup.otherDcs().isPresent(), "guarded-dcs"));
+				.map((need) -> question.answer(Reply.UNKNOWN, "because.missing", need)))
+			.orElse(question.answer(Reply.NO, "because.guarded")
+				.provided(open ? "provided.passwords-open" : "provided.passwords")
+				.providedIf(setup.otherDcs().isPresent(), "provided.guarded-dcs"));
 	}
 
 }

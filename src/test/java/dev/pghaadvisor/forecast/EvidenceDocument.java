@@ -11,7 +11,6 @@ import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.rules.Preset;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 
 /**
  * Writes the tables of the manual from the recordings.
@@ -51,8 +50,11 @@ final class EvidenceDocument {
 
 	/** One failure, with and without HAProxy. */
 	static String designs(DesignTable table) {
-		return table("| " + table.failure().title() + " | "
-				+ join(table.setups().stream().map((setup) -> Messages.text("setup." + setup.id())), " | ") + " |",
+		return table(
+				"| " + table.failure().title() + " | "
+						+ join(table.setups().stream().map((setup) -> Message.of("setup." + setup.id()).english()),
+								" | ")
+						+ " |",
 				table.rows()
 					.stream()
 					.map((row) -> Stream.concat(Stream.of(row.title()), row.cells().stream())

@@ -26,6 +26,7 @@ import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 
 import static dev.pghaadvisor.support.Sentences.said;
@@ -124,8 +125,8 @@ class MeasurementsTests {
 				shipped.placement(), shipped.options(), "Something else.", "", shipped.versions(), shipped.recorded(),
 				shipped.model(), shipped.bundleSha256(), shipped.timers(), shipped.drills());
 		assertThat(told(Scenario.LEADER_POWEROFF, TIMERS, changed, false)).isEqualTo(Forecast.NOT_PROVEN.english());
-		assertThat(EvidenceTable.of("debian-13-simple-3-changed.json", changed).title())
-			.endsWith("with changed files: Something else");
+		assertThat(EvidenceTable.of("debian-13-simple-3-changed.json", changed).title().english())
+			.endsWith("with changed files: Something else.");
 		assertThat(EvidenceMatrix.of(Measurements.of(Map.of("debian-13-simple-3-changed.json", changed))))
 			.isEqualTo(EvidenceMatrix.of(Measurements.of(Map.of())));
 	}
@@ -153,7 +154,8 @@ class MeasurementsTests {
 		assertThat(EvidenceMatrix
 			.of(Measurements
 				.of(Map.of("debian-13-simple-3-cloud-lb.json", behind(Timers.of(PATRONI, ON, Balancer.AWS, null)))))
-			.shapes()).containsExactly("simple-3 on Debian 13, entry point: the cloud's load balancer, simulated");
+			.shapes()).map(Message::english)
+			.containsExactly("Simple design, 3 hosts on Debian 13, entry point: the cloud's load balancer, simulated");
 	}
 
 	private static Evidence behind(Timers timers) {
@@ -200,7 +202,7 @@ class MeasurementsTests {
 		DrillSummary drill = new DrillSummary(drill(Scenario.SWITCHOVER, false, run(1, "transaction", 1),
 				run(2, "transaction", 2), run(3, "transaction", 4), run(4, "transaction", 9)));
 		assertThat(drill.medianOutage()).isEqualTo(3);
-		assertThat(drill.outage("transaction")).isEqualTo("3.0 s (1.0–9.0)");
+		assertThat(drill.outage("transaction").english()).isEqualTo("3.0 s (1.0–9.0)");
 	}
 
 	private static String told(Scenario scenario, Timers timers, Evidence evidence, boolean earlier) {

@@ -29,6 +29,7 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Preset;
+import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -136,6 +137,14 @@ class RecordedEvidenceTests {
 		assertThat(EvidenceJudge.shapes(RECORDINGS)).containsAll(SHAPES_THAT_MUST_BE_RECORDED);
 	}
 
+	@Test
+	void everyRecordedFailedCheckHasAKey() {
+		assertThat(RECORDINGS.files().values()).flatMap(Evidence::drills)
+			.flatMap((drill) -> new DrillSummary(drill).broken())
+			.as("add the others to FailedCheck")
+			.allMatch((check) -> !check.key().isEmpty());
+	}
+
 	/**
 	 * Each row has the longest run from {@link LabTests}. A failure can occur at any
 	 * point in Patroni's loop, so rows with a single run add half of loop_wait. Those
@@ -190,7 +199,7 @@ class RecordedEvidenceTests {
 		});
 		assertThat(EvidenceTable.of(SIMPLE, evidence).rows()).filteredOn(EvidenceTable.Row::exceededForecast)
 			.extracting(EvidenceTable.Row::scenario)
-			.containsExactly(Scenario.SWITCHOVER.title());
+			.containsExactly(Message.plain(Scenario.SWITCHOVER.title()));
 	}
 
 	@Test

@@ -35,19 +35,26 @@ public record DesignTable(RecordedFailure failure, List<RecordedSetup> setups, L
 			.map((setup) -> failure.takes(setup).stream().flatMap((take) -> take.clients().stream()).toList())
 			.toList();
 		List<Row> rows = new ArrayList<>();
-		CLIENTS.forEach((name) -> rows.add(row(name, columns,
+		CLIENTS.forEach((name) -> rows.add(row(title(name), columns,
 				(all) -> gap(all.stream().filter((client) -> client.client().equals(name)).toList()))));
-		rows.add(row("read-only", columns, DesignTable::readOnly));
-		rows.add(row("lost", columns, DesignTable::lost));
+		rows.add(row(Message.of("designs.row.read-only"), columns, DesignTable::readOnly));
+		rows.add(row(Message.of("designs.row.lost"), columns, DesignTable::lost));
 		return new DesignTable(failure, setups, rows);
 	}
 
-	private static Row row(String id, List<List<Client>> columns, Function<List<Client>, Message> cell) {
-		return new Row(title(id), columns.stream().map(cell).toList());
+	private static Row row(Message title, List<List<Client>> columns, Function<List<Client>, Message> cell) {
+		return new Row(title, columns.stream().map(cell).toList());
 	}
 
-	public static Message title(String row) {
-		return Message.of("designs.row." + (row.equals(DesignRecording.WAITING) ? "defaults" : row));
+	public static Message title(String client) {
+		return Message.of(switch (client) {
+			case Run.TRANSACTION -> "designs.row.transaction";
+			case Run.POOL -> "designs.row.pool";
+			case Run.READER -> "designs.row.reader";
+			case DesignRecording.WAITING -> "designs.row.defaults";
+			case DesignRecording.TUNED -> "designs.row.tuned";
+			default -> throw new IllegalArgumentException("Unknown client " + client);
+		});
 	}
 
 	private static Message lost(List<Client> runs) {

@@ -1,7 +1,5 @@
 package dev.pghaadvisor.forecast.evidence;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -12,6 +10,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.forecast.client.Run;
 import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.questionnaire.Named;
+import dev.pghaadvisor.text.Decimal;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -36,20 +35,13 @@ public record DrillSummary(Evidence.Drill drill) {
 	}
 
 	/** The failed checks, without duplicates. */
-	public List<String> broken() {
+	public List<Message> broken() {
 		return this.drill.runs()
 			.stream()
 			.flatMap((run) -> run.broken().stream())
 			.distinct()
-			.map(DrillSummary::today)
+			.map(FailedCheck::parse)
 			.toList();
-	}
-
-	/** Updates the wording of older recordings. */
-	private static String today(String recorded) {
-		return recorded.replace("acknowledged writes are missing", "committed transactions were lost")
-			.replace("writes were told that the server only reads", "writes reached a read-only server")
-			.replaceFirst("^1 writes ", "1 write ");
 	}
 
 	/** The clients that took part in the drill. */
@@ -58,19 +50,23 @@ public record DrillSummary(Evidence.Drill drill) {
 	}
 
 	/** One client's median outage and range, such as {@code 21.0 s (20.8–22.4)}. */
-	public String outage(String client) {
+	public Message outage(String client) {
 		Predicate<Run> its = (run) -> run.client().equals(client);
-		double median = median(its);
-		String extremes = range(its);
-		return seconds(median) + " s" + (extremes.equals(seconds(median)) ? "" : " (" + extremes + ")");
+		Decimal median = Decimal.of(median(its), 1);
+		Object extremes = range(its);
+		return extremes.equals(median) ? seconds(median(its)) : Message.of("proof.median", median, extremes);
 	}
 
 	/**
 	 * The range of outage times for the per-transaction client, which forecasts are based
 	 * on.
 	 */
+	public Message outages() {
+		return Message.of("proof.seconds", range(Run::forecast));
+	}
+
 	public String outageRange() {
-		return range(Run::forecast) + " s";
+		return outages().english();
 	}
 
 	/**
@@ -82,7 +78,7 @@ public record DrillSummary(Evidence.Drill drill) {
 
 	/** Whether a run took longer than the worst case that was forecast for it. */
 	boolean exceededForecast() {
-		return outages(Run::forecast).anyMatch((seconds) -> seconds > this.drill.forecast().worst());
+		return outageSeconds(Run::forecast).anyMatch((seconds) -> seconds > this.drill.forecast().worst());
 	}
 
 	/** The highest number of read-only errors in any run. */
@@ -122,23 +118,28 @@ public record DrillSummary(Evidence.Drill drill) {
 
 	/** A summary such as {@code 20.8–22.4 s (with a pool 22.9–23.6 s) in 5 runs}. */
 	Message words() {
-		String pool = range((run) -> run.client().equals(Run.POOL)) + " s";
-		boolean poolDiffers = clients().contains(Run.POOL) && !pool.equals(outageRange());
-		Object time = poolDiffers ? Message.of("proof.with-pool", outageRange(), pool) : outageRange();
+		Message pool = Message.of("proof.seconds", range((run) -> run.client().equals(Run.POOL)));
+		boolean poolDiffers = clients().contains(Run.POOL) && !pool.equals(outages());
+		Message time = poolDiffers ? Message.of("proof.with-pool", outages(), pool) : outages();
 		return Message.of((runs() == 1) ? "proof.in-one-run" : "proof.in-runs", sinceRepair(time), runs());
 	}
 
 	/** The times of an outage without an end only count from the repair. */
-	Object sinceRepair(Object time) {
+	Message sinceRepair(Message time) {
 		return this.drill.unbounded() ? Message.of("proof.after-repair", time) : time;
+	}
+
+	/** Such as "1 of 3 runs failed", or no text if all passed. */
+	Message failures() {
+		return Message.of("proof.failed-of", failedRuns(), runs()).when(failedRuns() > 0);
 	}
 
 	public static Message runs(int number) {
 		return (number == 1) ? Message.of("proof.one-run") : Message.of("proof.many-runs", number);
 	}
 
-	static String seconds(double value) {
-		return BigDecimal.valueOf(value).setScale(1, RoundingMode.HALF_UP).toString();
+	public static Message seconds(double value) {
+		return Message.of("proof.seconds", Decimal.of(value, 1));
 	}
 
 	private long numbers(Predicate<Run> which) {
@@ -149,20 +150,21 @@ public record DrillSummary(Evidence.Drill drill) {
 		return this.drill.runs().stream().mapToDouble(value).max().orElse(0);
 	}
 
-	private String range(Predicate<Run> which) {
-		String shortest = seconds(outages(which).min().orElse(0));
-		String longest = seconds(outages(which).max().orElse(0));
-		return shortest.equals(longest) ? shortest : shortest + "–" + longest;
+	/** One number if both ends round to it. */
+	private Object range(Predicate<Run> which) {
+		Decimal shortest = Decimal.of(outageSeconds(which).min().orElse(0), 1);
+		Decimal longest = Decimal.of(outageSeconds(which).max().orElse(0), 1);
+		return shortest.equals(longest) ? shortest : Message.of("proof.range", shortest, longest);
 	}
 
 	private double median(Predicate<Run> which) {
 		List<Double> sorted = new ArrayList<>();
-		outages(which).sorted().forEach(sorted::add);
+		outageSeconds(which).sorted().forEach(sorted::add);
 		int middle = sorted.size() / 2;
 		return (sorted.size() % 2 == 1) ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
 	}
 
-	private DoubleStream outages(Predicate<Run> which) {
+	private DoubleStream outageSeconds(Predicate<Run> which) {
 		Stream<Run> runs = this.drill.runs().stream();
 		return runs.filter(which).mapToDouble(Run::outageSeconds);
 	}

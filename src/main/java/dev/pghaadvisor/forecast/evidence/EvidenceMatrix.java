@@ -17,7 +17,6 @@ import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 
 /**
  * A table that shows which scenarios were tested on which cluster shapes. For a virtual
@@ -28,7 +27,7 @@ import dev.pghaadvisor.text.Messages;
  * @param unrecorded titles of the shapes that have no recordings and therefore no column
  * @param rows one row per scenario
  */
-public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<Row> rows) {
+public record EvidenceMatrix(List<Message> shapes, List<Message> unrecorded, List<Row> rows) {
 
 	/** The footprints that the rules can spread across three sites. */
 	private static final Set<Footprint> SPREAD = Set.of(Footprint.SIMPLE_3, Footprint.FULL_3, Footprint.FULL_8);
@@ -40,7 +39,7 @@ public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<
 	}
 
 	/** A scenario's title and one cell per shape. */
-	public record Row(String scenario, List<Cell> cells) {
+	public record Row(Message scenario, List<Cell> cells) {
 
 		public Row {
 			cells = List.copyOf(cells);
@@ -51,13 +50,13 @@ public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<
 	/**
 	 * The test status of one scenario on one shape.
 	 *
-	 * @param words number of runs and failures, or Messages.text("proof.open")
+	 * @param words number of runs and failures, or why there are none
 	 * @param state {@code measured}, {@code broken}, {@code open} or {@code none} (the
 	 * scenario does not apply to the design)
 	 * @param name the name of the {@link EvidenceTable} to link to, or empty if there is
 	 * none
 	 */
-	public record Cell(String words, String state, String name) {
+	public record Cell(Message words, String state, String name) {
 
 	}
 
@@ -67,7 +66,7 @@ public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<
 		List<Shape> shapes = all.stream().filter((shape) -> isRecorded(measurements, shape)).toList();
 		List<Row> rows = new ArrayList<>();
 		for (Scenario scenario : Scenario.values()) {
-			rows.add(new Row(scenario.title(),
+			rows.add(new Row(Message.plain(scenario.title()),
 					shapes.stream().map((shape) -> cell(measurements, shape, scenario)).toList()));
 		}
 		return new EvidenceMatrix(titles(shapes),
@@ -78,7 +77,7 @@ public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<
 		return measurements.files().values().stream().anyMatch((evidence) -> evidence.isAbout(shape));
 	}
 
-	private static List<String> titles(List<Shape> shapes) {
+	private static List<Message> titles(List<Shape> shapes) {
 		return shapes.stream().map(EvidenceTable::title).toList();
 	}
 
@@ -122,14 +121,13 @@ public record EvidenceMatrix(List<String> shapes, List<String> unrecorded, List<
 			}
 		}
 		if (runs == 0) {
-			return scenario.concerns(shape) ? new Cell(Messages.text("proof.open"), "open", "")
-					: new Cell(Messages.text("proof.does-not-apply"), "none", "");
+			return scenario.concerns(shape) ? new Cell(Message.of("proof.open"), "open", "")
+					: new Cell(Message.of("proof.does-not-apply"), "none", "");
 		}
 		Message counted = DrillSummary.runs(runs);
-		String words = (settings.size() > 1) ? Messages.text("proof.settings", counted, settings.size())
-				: counted.english();
+		Message words = (settings.size() > 1) ? Message.of("proof.settings", counted, settings.size()) : counted;
 		return (broken == 0) ? new Cell(words, "measured", name)
-				: new Cell(Messages.text("proof.some-failed", words, broken), "broken", name);
+				: new Cell(Message.of("proof.some-failed", words, broken), "broken", name);
 	}
 
 }

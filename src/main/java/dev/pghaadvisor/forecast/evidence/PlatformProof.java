@@ -10,7 +10,6 @@ import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 
 /**
  * Determines from the recorded evidence whether a platform is proven.
@@ -64,13 +63,13 @@ public record PlatformProof(Platform platform, boolean proven, List<String> test
 	}
 
 	/** A title such as "Debian 14 (testing)". */
-	public String title() {
-		return this.platform.distribution().testing() ? Message.of("proof.testing", this.platform.title()).english()
-				: this.platform.title();
+	public Message title() {
+		Message title = Message.plain(this.platform.title());
+		return this.platform.distribution().testing() ? Message.of("proof.testing", title) : title;
 	}
 
-	public String status() {
-		return Messages.text(this.proven ? "proof.proven" : "proof.not-tried");
+	public Message status() {
+		return Message.of(this.proven ? "proof.proven" : "proof.not-tried");
 	}
 
 	/** The distribution's name, such as "Debian". */

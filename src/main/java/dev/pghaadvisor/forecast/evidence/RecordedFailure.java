@@ -47,7 +47,15 @@ public enum RecordedFailure implements Named {
 	}
 
 	public Message title() {
-		return Message.of("designs.failure." + id());
+		return Message.of(switch (this) {
+			case POWER_LOSS -> "designs.failure.power-loss";
+			case OTHER_HOST -> "designs.failure.other-host";
+			case BROKEN_LINK -> "designs.failure.broken-link";
+			case CUT_OFF -> "designs.failure.cut-off";
+			case FREEZE -> "designs.failure.freeze";
+			case CRASH -> "designs.failure.crash";
+			case SWITCHOVER -> "designs.failure.switchover";
+		});
 	}
 
 }

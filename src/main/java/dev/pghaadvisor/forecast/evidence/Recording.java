@@ -44,13 +44,13 @@ public record Recording(String file, Evidence evidence) {
 		if (summary.failedRuns() == 0) {
 			return label;
 		}
-		return Message.of("listed", label, Message.of("proof.failed-checks", summary.failedRuns(),
-				DrillSummary.runs(summary.runs()), String.join(" ", summary.broken())));
+		return Message.of("listed", label,
+				Message.of("proof.failed-checks", summary.failures(), Message.joined(" ", summary.broken())));
 	}
 
 	private Message simulated(Message label) {
 		Timers timers = this.evidence.timers();
-		return timers.played() ? Message.of("proof.simulated", timers.probes(), label) : label;
+		return timers.played() ? Message.of("proof.simulated", timers.simulated(), label) : label;
 	}
 
 }

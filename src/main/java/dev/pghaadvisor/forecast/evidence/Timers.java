@@ -1,8 +1,6 @@
 package dev.pghaadvisor.forecast.evidence;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Probes;
@@ -10,7 +8,6 @@ import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,27 +57,29 @@ public record Timers(int ttl, int loopWait, int retryTimeout, int primaryStartTi
 		Probes used = (probes != null) ? probes : Probes.USUAL;
 		return new Timers(patroni.ttl(), patroni.loopWait(), patroni.retryTimeout(), patroni.primaryStartTimeout(),
 				synchronous.on(), synchronous.nodeCount(), synchronous.strict(), synchronous.quorum(),
-				(balancer == null) ? ""
-						: Message.of("timers.probes", balancer.title(), used.intervalSeconds(), used.threshold())
-							.english());
+				(balancer == null) ? "" : describe(balancer.title(), used).english());
+	}
+
+	private static Message describe(Object balancer, Probes probes) {
+		return Message.of("timers.probes", balancer, probes.intervalSeconds(), probes.threshold());
+	}
+
+	/** The lab simulates one load balancer. Any other is shown as it was recorded. */
+	Message simulated() {
+		Message aws = describe(Message.of("proof.aws"), Probes.USUAL);
+		return aws.english().equals(this.probes) ? aws : Message.plain(this.probes);
 	}
 
 	/** Summarises the ttl and the replication mode. */
-	public String words() {
-		return Messages.text("timers.summary", this.ttl, mode());
+	public Message words() {
+		return Message.of("timers.summary", this.ttl, mode());
 	}
 
-	String mode() {
+	Message mode() {
 		String commits = !this.synchronousMode ? "timers.asynchronous" : "timers.synchronous";
-		List<String> keys = new ArrayList<>(
-				List.of((this.synchronousMode && this.synchronousNodeCount != 1) ? "timers.two-replicas" : commits));
-		if (this.quorum) {
-			keys.add("timers.quorum");
-		}
-		if (this.strict) {
-			keys.add("timers.strict");
-		}
-		return keys.stream().map(Messages::text).collect(Collectors.joining(", "));
+		return Message.joined(", ",
+				List.of(Message.of((this.synchronousNodeCount > 1) ? "timers.two-replicas" : commits),
+						Message.of("timers.quorum").when(this.quorum), Message.of("timers.strict").when(this.strict)));
 	}
 
 	/** Returns whether the lab simulated an external load balancer. */

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.web.catalogue;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.DoubleStream;
 
 import dev.pghaadvisor.advice.CurrentFigures;
@@ -9,6 +8,7 @@ import dev.pghaadvisor.forecast.client.Run;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.report.drawing.FailureChart;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Measured outages beside their forecasts, on one axis.
@@ -19,7 +19,7 @@ import dev.pghaadvisor.report.drawing.FailureChart;
 record EvidenceChart(List<FailureChart.Tick> ticks, List<Group> groups) {
 
 	/** A failure, with a row for each cluster that went through it. */
-	record Group(String title, List<Row> rows) {
+	record Group(Message title, List<Row> rows) {
 	}
 
 	/** One cluster's runs, on an axis of the given seconds. */
@@ -32,8 +32,8 @@ record EvidenceChart(List<FailureChart.Tick> ticks, List<Group> groups) {
 			return this.cluster.evidence().asShipped();
 		}
 
-		public String worst() {
-			return String.format(Locale.ROOT, "%.1f s", forecast().worst());
+		public Message worst() {
+			return DrillSummary.seconds(forecast().worst());
 		}
 
 		public String x() {
@@ -79,7 +79,7 @@ record EvidenceChart(List<FailureChart.Tick> ticks, List<Group> groups) {
 		return new EvidenceChart(FailureChart.ticks(seconds),
 				figures.headline()
 					.stream()
-					.map((scenario) -> new Group(scenario.title(),
+					.map((scenario) -> new Group(Message.plain(scenario.title()),
 							figures.clusters()
 								.stream()
 								.flatMap((cluster) -> cluster.evidence()

@@ -4,7 +4,6 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -57,8 +56,7 @@ class EvidenceController {
 
 	@GetMapping("/evidence")
 	String evidence(@RequestParam(defaultValue = "") String failure, @RequestParam(defaultValue = "") String setup,
-			Model model, Locale locale) {
-		model.addAttribute("sizes", new SizeNames(locale));
+			Model model) {
 		model.addAllAttributes(this.tables.get());
 		RecordedFailure shown = chosen(failure, RecordedFailure.POWER_LOSS);
 		Replay replay = Replays.of(shown, chosen(setup, RecordedSetup.VIP_ON_LEADER));

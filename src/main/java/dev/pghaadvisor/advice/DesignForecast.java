@@ -19,7 +19,7 @@ import dev.pghaadvisor.plan.shape.Shape;
  * @param measured sentences about the lab's measurements, or empty if there are none
  * @param tested the range of each outage that the lab measured
  */
-public record DesignForecast(Assessment assessment, List<Forecast> forecasts, List<String> measured,
+public record DesignForecast(Assessment assessment, List<Forecast> forecasts, List<Message> measured,
 		Map<Scenario, MeasuredOutage> tested) {
 
 	public DesignForecast {

@@ -88,13 +88,13 @@ public record KeptServer(ClusterPlan plan, Host host) {
 		}
 		List<String> names = plan.hosts().stream().filter(KeptServer::fits).map((one) -> one.name().value()).toList();
 		throw obstacle(plan)
-			.map((reason) -> refusal(Messages.text("field.kept-host.refused", reason.english()),
-					Messages.text("field.kept-host.nothing")))
-			.orElseGet(() -> refusal(Messages.text("field.kept-host.unfit", name.get().value()),
-					"one of " + String.join(", ", names)));
+			.map((reason) -> refusal(Message.of("field.kept-host.refused", reason),
+					Message.of("field.kept-host.nothing")))
+			.orElseGet(() -> refusal(Message.of("field.kept-host.unfit", name.get().value()),
+					Message.of("valid.one-of", String.join(", ", names))));
 	}
 
-	private static InvalidInventoryException refusal(String message, String valid) {
+	private static InvalidInventoryException refusal(Message message, Message valid) {
 		return new InvalidInventoryException(
 				List.of(new InputError(InventoryFields.KEPT_HOST.id(), message, List.of(valid))));
 	}

@@ -26,7 +26,7 @@ public final class RoleSubnets {
 	public static void requireEffective(ClusterPlan plan) {
 		refusal(ineffective(plan)).ifPresent((refusal) -> {
 			throw new InvalidInventoryException(
-					List.of(new InputError(InventoryFields.DATABASE_ROLES.id(), refusal.english(), List.of())));
+					List.of(new InputError(InventoryFields.DATABASE_ROLES.id(), refusal, List.of())));
 		});
 	}
 

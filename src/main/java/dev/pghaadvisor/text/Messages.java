@@ -15,14 +15,6 @@ public final class Messages {
 	private Messages() {
 	}
 
-	/**
-	 * Returns an English sentence for a field that holds text instead of a
-	 * {@link Message}.
-	 */
-	public static String text(String key, Object... arguments) {
-		return Message.of(key, arguments).english();
-	}
-
 	private static MessageSource source() {
 		ResourceBundleMessageSource source = new ResourceBundleMessageSource();
 		source.setBasenames("messages/reports", "messages/plan", "messages/pages", "messages/input",

@@ -104,7 +104,7 @@ public final class OwnLayout {
 
 	private static InvalidInventoryException refusal(String field, String reason, String valid) {
 		return new InvalidInventoryException(
-				List.of(new InputError(field, Messages.text(reason), List.of(Messages.text(valid)))));
+				List.of(new InputError(field, Message.of(reason), List.of(Message.of(valid)))));
 	}
 
 }

@@ -37,8 +37,8 @@ final class UnfitSettings {
 		List<String> all = inventory.ownSettings().stream().map(OwnSetting::name).toList();
 		List<String> names = all.stream().filter((name) -> name.matches(causes)).toList();
 		return new InputError(InventoryFields.POSTGRESQL_SETTINGS.id(),
-				Messages.text("unfit." + key, String.join(", ", names.isEmpty() ? all : names), size),
-				List.of(Messages.text("unfit." + key + ".valid")));
+				Message.of("unfit." + key, String.join(", ", names.isEmpty() ? all : names), size),
+				List.of(Message.of("unfit." + key + ".valid")));
 	}
 
 }

@@ -6,6 +6,7 @@ import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Layer;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
+import dev.pghaadvisor.text.InvalidInputException;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -30,8 +31,7 @@ public record OwnSetting(String name, String value) {
 			.anyMatch((one) -> Character.isISOControl(one) || Character.getType(one) == Character.FORMAT
 					|| Character.getType(one) == Character.SURROGATE || one == 0x2028 || one == 0x2029
 					|| one >= 0xfffe && one <= 0xffff)) {
-			throw new IllegalArgumentException(
-					"The value of " + name + " contains a line break or an invisible character");
+			throw new InvalidInputException(Message.of("field.settings.invisible", name));
 		}
 	}
 

@@ -101,16 +101,14 @@ public record KnownSetting(String name, int since, int until, boolean restart, S
 	}
 
 	/** Describes the values that {@link #read} accepts. */
-	public String valid() {
+	public Message valid() {
 		return switch (this.type) {
-			case "bool" -> "on or off";
-			case "enum" -> "one of " + String.join(", ", choices());
-			case "string" -> "text";
+			case "bool" -> Message.of("valid.on-or-off");
+			case "enum" -> Message.of("valid.one-of", String.join(", ", choices()));
+			case "string" -> Message.of("valid.any-text");
 			default -> this.limits.get(0).isEmpty()
-					? (this.type.equals("integer") ? "a whole number" : "a number") + " from " + this.limits.get(1)
-							+ " to " + this.limits.get(2)
-					: "%s to %s, with one of the units %s".formatted(unit().format(new BigDecimal(this.limits.get(1))),
-							unit().format(new BigDecimal(this.limits.get(2))), String.join(", ", unit().symbols()));
+					? Message.of(this.type.equals("integer") ? "valid.whole-between" : "valid.between", this.limits.get(1), this.limits.get(2))
+					: Message.of("valid.with-unit", unit().format(new BigDecimal(this.limits.get(1))), unit().format(new BigDecimal(this.limits.get(2))), String.join(", ", unit().symbols()));
 		};
 	}
 

@@ -148,31 +148,30 @@ public record Nodes(List<Set<Role>> roles) {
 			return Optional.empty();
 		}
 		if (databases() < 2) {
-			return refusal("Only one host runs PostgreSQL, so no host could take over",
-					"the role postgresql for at least 2 hosts, or one host with the roles postgresql and etcd");
+			return refusal(Message.of("nodes.one-database"),
+					Message.of("nodes.one-database.valid"));
 		}
 		if (databases() > MOST_DATABASES) {
-			return refusal(databases() + " hosts run PostgreSQL",
-					"the role postgresql for at most " + MOST_DATABASES + " hosts");
+			return refusal(Message.of("nodes.many-databases", databases()),
+					Message.of("nodes.many-databases.valid", MOST_DATABASES));
 		}
 		if (!Set.of(0, 3, 5, 7).contains(etcdMembers())) {
 			return refusal((etcdMembers() < 3)
-					? "With fewer than three etcd members, one failed host stops every leader election"
-					: (etcdMembers() > 7) ? "More than seven etcd members only slow etcd down"
-							: "%d etcd members tolerate no more failures than %d, and can split into two equal halves"
-								.formatted(etcdMembers(), etcdMembers() - 1),
-					"the role etcd for 3, 5 or 7 hosts");
+					? Message.of("nodes.few-etcd")
+					: (etcdMembers() > 7) ? Message.of("nodes.many-etcd")
+							: Message.of("nodes.even-etcd", etcdMembers(), etcdMembers() - 1),
+					Message.of("nodes.etcd.valid"));
 		}
 		if (proxies == 1 || proxies > MOST_PROXIES && dedicated(Role.HAPROXY) > 0) {
-			return refusal((proxies == 1) ? "A single HAProxy host would take the cluster down with it"
-					: proxies + " hosts run HAProxy", "the role haproxy for 2 to " + MOST_PROXIES + " hosts");
+			return refusal((proxies == 1) ? Message.of("nodes.one-proxy")
+					: Message.of("nodes.many-proxies", proxies), Message.of("nodes.proxies.valid", MOST_PROXIES));
 		}
 		return (dedicated(Role.HAPROXY) == 0 || dedicated(Role.HAPROXY) == proxies) ? Optional.empty()
-				: refusal("HAProxy needs different health checks on database hosts and on other hosts",
-						"the role haproxy only for database hosts, or only for other hosts");
+				: refusal(Message.of("nodes.mixed-proxies"),
+						Message.of("nodes.mixed-proxies.valid"));
 	}
 
-	private static Optional<InputError> refusal(String reason, String valid) {
+	private static Optional<InputError> refusal(Message reason, Message valid) {
 		return Optional.of(new InputError("hosts", reason, List.of(valid)));
 	}
 

@@ -148,12 +148,11 @@ class ApiController {
 			content = { @Content(mediaType = "application/json", schema = @Schema(implementation = DiffRequest.class)),
 					@Content(mediaType = "application/yaml", schema = @Schema(implementation = DiffRequest.class)) }))
 	@PostMapping(path = "/diff", consumes = { MediaType.APPLICATION_JSON_VALUE, MediaType.APPLICATION_YAML_VALUE })
-	ClusterChange diff(HttpServletRequest request) throws IOException {
+	DiffDocument diff(HttpServletRequest request) throws IOException {
 		List<ClusterRequest> sides = ApiRequest.readPair(request);
 		BundleKind files = sides.get(0).files();
 		ClusterPlan running = plan(sides.get(0), files);
-		return Changes.between(this.advisor, Installed.of(running),
-				plan(Continuation.of(sides.get(1), this.advisor, running), files));
+		return DiffDocument.of(Changes.between(this.advisor, Installed.of(running), plan(Continuation.of(sides.get(1), this.advisor, running), files)));
 	}
 
 	private ClusterPlan plan(ClusterRequest request, BundleKind files) {

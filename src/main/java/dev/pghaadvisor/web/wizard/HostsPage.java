@@ -77,7 +77,7 @@ public class HostsPage {
 		ClusterPlan plan = draft.recommendation().plan();
 		if (plan == null) {
 			this.advice.fill(Resume.at(ROUTE, draft), UnaryOperator.identity(), model);
-			model.addAttribute("problems", FormReader.sentences(draft.errors()));
+			model.addAttribute("problems", FormReader.messages(draft.errors()));
 			return "advice";
 		}
 		AdvicePage.fillDraft(Resume.at(ROUTE, draft), model);

@@ -44,7 +44,7 @@ import org.springframework.util.MultiValueMap;
  * @param built the entry point and, for a running cluster, its size
  */
 record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts, List<HostFields> standby,
-		List<QuestionView> questions, List<String> general, Map<String, String> built, Map<String, String> unused,
+		List<QuestionView> questions, List<Message> general, Map<String, String> built, Map<String, String> unused,
 		HostSheet sheet) {
 
 	/**

@@ -84,7 +84,7 @@ record Preview(InventoryForm form, StandIns standIns, FilePreview shown, List<St
 		return this.standIns.replaced()
 			.stream()
 			.map(StandIns.StandIn::problem)
-			.map((problem) -> problem.with(marks.withGaps(problem.field().error())))
+			.map((problem) -> problem.with(marks.errorWithGaps(problem.field().error())))
 			.toList();
 	}
 
@@ -98,7 +98,7 @@ record Preview(InventoryForm form, StandIns standIns, FilePreview shown, List<St
 	}
 
 	/** The errors that belong to no field. */
-	public List<String> general() {
+	public List<Message> general() {
 		return hasOnlyExamples() ? this.form.general() : List.of();
 	}
 

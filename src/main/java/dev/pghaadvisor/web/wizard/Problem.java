@@ -10,7 +10,7 @@ import dev.pghaadvisor.web.input.FormField;
  */
 record Problem(Message row, FormField field) {
 
-	Problem with(String error) {
+	Problem with(Message error) {
 		return new Problem(this.row,
 				new FormField(this.field.name(), this.field.id(), this.field.label(), this.field.hint(),
 						this.field.value(), error, this.field.lines(), this.field.sample(), this.field.required()));

@@ -6,7 +6,7 @@
 @for(var note : settings.notes())
 ${"\n" + note.english()}
 @endfor
-${"\n## " + dev.pghaadvisor.text.Messages.text("connect.differences") + "\n"}
+${"\n## " + dev.pghaadvisor.text.Message.of("connect.differences") + "\n"}
 @for(var difference : settings.differences())
 - ${difference.english()}
 @endfor

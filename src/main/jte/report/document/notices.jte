@@ -10,6 +10,6 @@
 ## ${title}
 
 @for(var notice : notices)
-- ${notice.missed() ? say("body.missed-2") + " " : ""}**${text(notice.headline())}** ${prose((notice.reason() + " " + offers.advice(notice)).strip() + offers.text(notice))}${cited ? sources(notice.sources()) : ""}
+- ${notice.missed() ? say("body.missed-2") + " " : ""}**${text(notice.headline())}** ${prose(notice.reason().then(offers.advice(notice)))}${text(offers.text(notice))}${cited ? sources(notice.sources()) : ""}
 @endfor
 @endif

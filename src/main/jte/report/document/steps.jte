@@ -5,5 +5,5 @@
 ## ${say("body.next-steps")}
 
 @for(var step : view.facts().steps())
-- ${prose(step.english())}
+- ${prose(step)}
 @endfor

@@ -115,8 +115,8 @@ final class DatedMeasurements {
 		this.measurements.of(recorded, timers)
 			.forEach((one) -> sentences.addAll(sentences(one.evidence(), shape.addOns())));
 		return new DesignForecast(cluster,
-				this.measurements.beside(forecasts, recorded, timers, this::withEarlierFiles),
-				sentences, this.measurements.outages(recorded, timers));
+				this.measurements.beside(forecasts, recorded, timers, this::withEarlierFiles), sentences,
+				this.measurements.outages(recorded, timers));
 	}
 
 	private List<Message> sentences(Evidence evidence, AddOns addOns) {

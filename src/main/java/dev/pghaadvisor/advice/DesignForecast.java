@@ -10,6 +10,7 @@ import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.forecast.outage.Forecasts;
 import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.text.Message;
 
 /**
  * One design's forecasts for a set of answers.

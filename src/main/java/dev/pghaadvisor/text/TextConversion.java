@@ -1,7 +1,6 @@
 package dev.pghaadvisor.text;
 
 import java.util.function.BiFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -18,10 +17,6 @@ import org.thymeleaf.standard.expression.IStandardConversionService;
  */
 public record TextConversion(
 		BiFunction<Object, IExpressionContext, String> render) implements IStandardConversionService {
-
-	/** Where a template sets "unbroken", a number stays on one line with its unit. */
-	private static final Pattern BEFORE_UNIT = Pattern.compile(" (?<=\\d )(?=%|(?:ms|s|min|h|[kKMGT]i?B|[MG]bit"
-			+ "|(?:second|minute|hour|day|week|month|year|core)s?|(?:Sekunde|Minute|Stunde|Woche)n?|(?:Tag|Monat|Jahr|Kern)(?:en?)?)\\b)");
 
 	/**
 	 * All engines share one default dialect, so each gets its own. Otherwise, the last
@@ -44,12 +39,7 @@ public record TextConversion(
 
 	@Override
 	public <T> @Nullable T convert(IExpressionContext context, @Nullable Object value, Class<T> type) {
-		if (value == null) {
-			return null;
-		}
-		String text = this.render.apply(value, context);
-		boolean unbroken = Boolean.TRUE.equals(context.getVariable("unbroken"));
-		return type.cast(unbroken ? BEFORE_UNIT.matcher(text).replaceAll("\u00a0") : text);
+		return (value != null) ? type.cast(this.render.apply(value, context)) : null;
 	}
 
 }

@@ -14,7 +14,7 @@ import org.springframework.context.MessageSource;
 public record Wording(MessageSource source, Locale locale, Predicate<Message> translated) {
 
 	/** English for the API, the command line and the generated files. */
-	static final Wording PLAIN = new Wording(Messages.SOURCE, Locale.ENGLISH, (written) -> false);
+	static final Wording PLAIN = new Wording(Messages.PLAIN, Locale.ENGLISH, (written) -> false);
 
 	/** Words a message or an argument. Any other value is printed as it is. */
 	public String of(Object value) {
@@ -25,6 +25,9 @@ public record Wording(MessageSource source, Locale locale, Predicate<Message> tr
 	private Object worded(Object value) {
 		if (value instanceof Message message) {
 			return worded(message);
+		}
+		if (value instanceof Marked marked) {
+			return new Wording(Messages.MARKED, this.locale, this.translated).of(marked.sentence());
 		}
 		if (value instanceof Joined joined) {
 			return joined.parts().stream().map(this::of).collect(Collectors.joining(joined.separator()));

@@ -12,6 +12,7 @@ import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.support.Sentences;
 import org.junit.jupiter.api.Test;
 
 import static dev.pghaadvisor.support.Sentences.said;
@@ -29,19 +30,21 @@ class DatedMeasurementsTests {
 		assertThat(simple.forecasts()).allSatisfy((forecast) -> assertThat(forecast.evidence().english()).startsWith(
 				evidence.drills().stream().anyMatch((drill) -> drill.scenario().equals(forecast.scenario().id()))
 						? "measured " : Forecast.NOT_PROVEN.english()));
-		assertThat(simple.measured()).contains(said("measured.nothing-lost", 46), said("measured.no-read-only"))
+		assertThat(Sentences.english(simple.measured()))
+			.contains(said("measured.nothing-lost", 46), said("measured.no-read-only"))
 			.anyMatch((sentence) -> sentence.contains("Patroni 4.0.7-1"))
 			.noneMatch((sentence) -> sentence.contains("docs/"));
 		DesignForecast full = Recommendations.forecast(recommendation, Design.FULL).orElseThrow();
 		assertThat(full.shape().design()).isEqualTo(Design.FULL);
-		assertThat(full.measured()).isEmpty();
+		assertThat(Sentences.english(full.measured())).isEmpty();
 		assertThat(full.forecasts()).extracting(Forecast::evidence).containsOnly(Forecast.NOT_PROVEN);
 	}
 
 	@Test
 	void reportsTheCostOfAPausedLeader() throws IOException {
 		Evidence evidence = Recommendations.evidence("debian-13-simple-3-rpo-seconds.json");
-		assertThat(Recommendations.forecast(recommendation(evidence), Design.SIMPLE).orElseThrow().measured())
+		assertThat(Sentences
+			.english(Recommendations.forecast(recommendation(evidence), Design.SIMPLE).orElseThrow().measured()))
 			.anyMatch((sentence) -> sentence.startsWith("60 committed transactions were lost in 46 runs: 30 in “"))
 			.anyMatch((sentence) -> sentence.endsWith(said("measured.two-writers-lost", "0.83", 30, 3)));
 	}
@@ -66,13 +69,14 @@ class DatedMeasurementsTests {
 
 	@Test
 	void omitsMeasurementsWithoutEvidence() {
-		assertThat(Recommendations.forecast(Recommendations.simple(), Design.SIMPLE).orElseThrow().measured())
+		assertThat(Sentences
+			.english(Recommendations.forecast(Recommendations.simple(), Design.SIMPLE).orElseThrow().measured()))
 			.isEmpty();
 	}
 
 	private static List<String> told(Evidence evidence) {
 		DesignForecast simple = Recommendations.forecast(recommendation(evidence), Design.SIMPLE).orElseThrow();
-		return List.of(simple.forecasts().get(0).evidence().english(), simple.measured().get(0));
+		return List.of(simple.forecasts().get(0).evidence().english(), Sentences.english(simple.measured()).get(0));
 	}
 
 	private static Recommendation recommendation(Evidence evidence) {

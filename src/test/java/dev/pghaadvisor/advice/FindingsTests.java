@@ -75,7 +75,7 @@ class FindingsTests {
 		assertThat(evaluation.warnings()
 			.stream()
 			.filter((one) -> evaluation.notices().contains(one) || one.effect() instanceof Effect.Miss)).isNotEmpty()
-			.flatExtracting((one) -> List.of(one.words().message(), one.words().change(), one.words().because()))
+			.flatExtracting((one) -> List.of(one.message(), one.change(), one.because()))
 			.filteredOn((sentence) -> !sentence.equals(Message.NONE))
 			.allSatisfy((
 					sentence) -> assertThat(new Wording(Messages.SOURCE, Locale.GERMAN, (written) -> true).of(sentence))
@@ -85,8 +85,8 @@ class FindingsTests {
 	@Test
 	void anAnonymousNoticeNamesNoHost() {
 		Recommendation own = ADVISOR.consult(Recommendations.MONITORING, Recommendations.hosts("", "", "", ""));
-		assertThat(own.warnings().get(0).message()).contains("db1", "db4");
-		assertThat(ADVISOR.withExampleAddresses(own).warnings().get(0).message())
+		assertThat(own.warnings().get(0).message().english()).contains("db1", "db4");
+		assertThat(ADVISOR.withExampleAddresses(own).warnings().get(0).message().english())
 			.isEqualTo("You entered 4 hosts, and the files are for the simple design on 3 hosts.");
 	}
 

@@ -90,8 +90,8 @@ class NoAnswerIsIgnoredTests {
 					.map((sizeOption) -> sizeOption.availability().budgetSeconds())
 					.toList(),
 				recommendation.advice().settings().asMap(),
-				recommendation.warnings().stream().map(Finding::message).toList(),
-				recommendation.advice().blockers().stream().map(Finding::message).toList(),
+				recommendation.warnings().stream().map((each) -> each.message().english()).toList(),
+				recommendation.advice().blockers().stream().map((each) -> each.message().english()).toList(),
 				recommendation.explanation()
 					.sizeOptions()
 					.stream()

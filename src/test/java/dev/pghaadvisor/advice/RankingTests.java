@@ -50,7 +50,7 @@ class RankingTests {
 		assertThat(advised.decision(Subject.DESIGN).cause()).isInstanceOfSatisfying(Cause.ByNeed.class,
 				(need) -> assertThat(need.question()).isEqualTo("rto"));
 		assertThat(unmet(simple)).containsExactly("rto");
-		assertThat(simple.notices().get(0).change()).contains(said("chosen.instead-of-full"));
+		assertThat(simple.notices().get(0).change().english()).contains(said("chosen.instead-of-full"));
 		assertThat(plan("network=aws&rto=45s", Map.of("design", "full")).notices()).isEmpty();
 	}
 

@@ -11,6 +11,7 @@ import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Remedy;
+import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,7 +87,7 @@ class RequirementsTests {
 	void paymentsGetsTheSizeThatSurvivesEveryPair() {
 		Recommendation advice = wizard(PAYMENTS, Map.of());
 		assertThat(advice.plan().shape().size()).isEqualTo("full-4w");
-		assertThat(advice.advice().given()).isEmpty();
+		assertThat(advice.advice().given().map(Message::english)).isEmpty();
 		assertThat(verdict(advice, "host-failures").reason().english()).contains("any two",
 				"pg1, pg2, pg3, pg4, witness1");
 	}
@@ -111,7 +112,7 @@ class RequirementsTests {
 
 	@Test
 	void aStandbyWithoutHostsIsNotDescribed() {
-		assertThat(wizard("hosts=two", hosts("")).summary().title()).startsWith("One server");
+		assertThat(wizard("hosts=two", hosts("")).summary().title().english()).startsWith("One server");
 		Recommendation advice = wizard("sites=distant", hosts("", "", ""));
 		assertThat(advice.explanation().remedy(verdict(advice, "sites")).orElseThrow().inYaml())
 			.contains(said("remedy.standby-hosts"));
@@ -194,7 +195,7 @@ class RequirementsTests {
 	@Test
 	void anExistingEtcdServesBothDesigns() {
 		ReportView view = new ReportWriter(ADVISOR).view(wizard("hosts=two&etcd=existing", Map.of()));
-		assertThat(view.advised()).isEmpty();
+		assertThat(view.advised().english()).isEmpty();
 		assertThat(view.decision().other()).isNotNull();
 		assertThat(view.sides()).extracting(ReportView.Side::hosts).containsExactly(2, 2);
 	}

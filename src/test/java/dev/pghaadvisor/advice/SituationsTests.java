@@ -89,8 +89,13 @@ class SituationsTests {
 		Stream.concat(recommendation.advice().findings().stream(), recommendation.warnings().stream())
 			.filter((finding) -> !(finding.effect() instanceof Effect.Favour favour)
 					|| favour.design() == plan.shape().design())
-			.forEach((finding) -> texts.add(finding.message() + " " + finding.because() + " " + finding.change()));
-		recommendation.advice().settings().reasons().values().forEach((reason) -> texts.add(reason.because()));
+			.forEach((finding) -> texts.add(finding.message().english() + " " + finding.because().english() + " "
+					+ finding.change().english()));
+		recommendation.advice()
+			.settings()
+			.reasons()
+			.values()
+			.forEach((reason) -> texts.add(reason.because().english()));
 		Forecasts.of(plan).forEach((forecast) -> texts.add(forecast.how() + " " + forecast.clientSees()));
 		Map.of(Role.HAPROXY, "HAProxy", Role.KEEPALIVED, "Keepalived|VIP|VRRP|virtual IP")
 			.forEach((role, words) -> assertThat(texts).as(situation.id())

@@ -58,8 +58,8 @@ class SizingTests {
 	@Test
 	void infersWhichOfFiveEnteredHostsRunPostgresql() {
 		Finding notice = ADVISOR.consult(INTERNAL, Map.of("hosts", hosts(5))).warnings().get(0);
-		assertThat(notice.message()).contains("PostgreSQL runs on db1, db2, db3, db4.");
-		assertThat(notice.because()).contains(said("layout.counted.because"), said("layout.counted.because"));
+		assertThat(notice.message().english()).contains("PostgreSQL runs on db1, db2, db3, db4.");
+		assertThat(notice.because().english()).contains(said("layout.counted.because"), said("layout.counted.because"));
 	}
 
 	@Test
@@ -70,8 +70,9 @@ class SizingTests {
 		Map<String, String> demanding = Recommendations.bare("read-scaling=now&layers=separate");
 		Recommendation later = ADVISOR.consult(demanding, saved);
 		assertThat(plan(later).shape()).isEqualTo(plan(built).shape());
-		assertThat(later.warnings().get(0).message()).isEqualTo("The files keep the simple design on 3 hosts.");
-		assertThat(later.warnings().get(0).change())
+		assertThat(later.warnings().get(0).message().english())
+			.isEqualTo("The files keep the simple design on 3 hosts.");
+		assertThat(later.warnings().get(0).change().english())
 			.startsWith("For a new cluster, the current rules recommend the full design on 8 hosts.");
 		assertThat(plan(ADVISOR.consult(demanding, Map.of())).shape().preset().orElseThrow())
 			.isEqualTo(Footprint.FULL_8);
@@ -125,7 +126,7 @@ class SizingTests {
 	}
 
 	private static String messages(Recommendation recommendation) {
-		return String.join(" ", recommendation.warnings().stream().map(Finding::message).toList());
+		return String.join(" ", recommendation.warnings().stream().map((each) -> each.message().english()).toList());
 	}
 
 }

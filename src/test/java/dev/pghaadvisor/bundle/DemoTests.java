@@ -38,8 +38,8 @@ class DemoTests {
 				.filter((forecast) -> forecast.scenario() == Scenario.LEADER_POWEROFF)
 				.findFirst()
 				.orElseThrow(), page.assessment());
-			assertThat(new Demo(page.plan()).bundle().file("README.md").text())
-				.containsPattern("Kill the leader .* " + shown.usually() + ", at most " + shown.atMost() + " [|]");
+			assertThat(new Demo(page.plan()).bundle().file("README.md").text()).containsPattern("Kill the leader .* "
+					+ shown.usually().english() + ", at most " + shown.atMost().english() + " [|]");
 		});
 	}
 

@@ -107,7 +107,7 @@ class ReplicationModeTests {
 		assertThat(advice.requirements()).filteredOn((one) -> one.question().equals("rto"))
 			.singleElement()
 			.satisfies((one) -> assertThat(one.reason().english()).contains(condition));
-		assertThat(Restore.of(advice.plan()).time()).isEqualTo(restore);
+		assertThat(Restore.of(advice.plan()).time().english()).isEqualTo(restore);
 	}
 
 	@ParameterizedTest

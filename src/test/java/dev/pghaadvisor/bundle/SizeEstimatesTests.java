@@ -17,8 +17,8 @@ class SizeEstimatesTests {
 
 	@Test
 	void theScriptZipsRestoreIncludesTheCloneThatCommitsWaitFor() {
-		assertThat(Restore.of(LARGE.plan()).time()).isEqualTo("13.4 h");
-		assertThat(Restore.of(LARGE.asScriptZip().plan()).time()).isEqualTo("20.6 h");
+		assertThat(Restore.of(LARGE.plan()).time().english()).isEqualTo("13.4 h");
+		assertThat(Restore.of(LARGE.asScriptZip().plan()).time().english()).isEqualTo("20.6 h");
 	}
 
 	@Test

@@ -174,7 +174,8 @@ class SmallZipTests {
 		// A new cluster gets a witness instead, but two entered hosts can't.
 		assertThat(ADVISOR
 			.consult(Map.of("hosts", "two", "backups", "own", "platform", "rhel-9"), Recommendations.hosts("", ""))
-			.blockedBecause()).contains("no files for two servers");
+			.blockedBecause()
+			.english()).contains("no files for two servers");
 	}
 
 	@Test

@@ -29,7 +29,7 @@ final class EvidenceDocument {
 	/** One row per preset cluster, with the range of each failure. */
 	String headline() {
 		List<Scenario> scenarios = this.figures.headline();
-		return table("| write outage | " + join(scenarios.stream().map(Scenario::title), " | ") + " |",
+		return table("| write outage | " + join(scenarios.stream().map((each) -> each.title().english()), " | ") + " |",
 				this.figures.clusters()
 					.stream()
 					.filter((one) -> one.defaults() || !one.presets().isEmpty())

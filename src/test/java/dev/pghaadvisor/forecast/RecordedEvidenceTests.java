@@ -29,7 +29,6 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Preset;
-import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -199,7 +198,7 @@ class RecordedEvidenceTests {
 		});
 		assertThat(EvidenceTable.of(SIMPLE, evidence).rows()).filteredOn(EvidenceTable.Row::exceededForecast)
 			.extracting(EvidenceTable.Row::scenario)
-			.containsExactly(Message.plain(Scenario.SWITCHOVER.title()));
+			.containsExactly(Scenario.SWITCHOVER.title());
 	}
 
 	@Test

@@ -81,7 +81,7 @@ class RecordedSwitchoversTests {
 			.extracting((row) -> row.usually().english())
 			.containsExactly(range + " (measured)");
 		assertThat(view.sides().get(0).forecasts()).filteredOn((one) -> one.scenario().equals("switchover"))
-			.extracting((one) -> one.figures().usually())
+			.extracting((one) -> one.figures().usually().english())
 			.containsExactly(range);
 	}
 

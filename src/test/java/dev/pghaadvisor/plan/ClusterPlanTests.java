@@ -221,7 +221,7 @@ class ClusterPlanTests {
 			for (Host host : plan.hosts()) {
 				assertThat(plan.inbound(host)).filteredOn(InboundRule::anywhere).singleElement().satisfies((rule) -> {
 					assertThat(rule.port()).isEqualTo(22);
-					assertThat(rule.purpose()).contains("SSH").contains("limit");
+					assertThat(rule.purpose().english()).contains("SSH").contains("limit");
 				});
 			}
 		}
@@ -238,7 +238,7 @@ class ClusterPlanTests {
 		for (Design design : Design.values()) {
 			ClusterPlan plan = ExamplePlan.of(design, Map.of(), Map.of());
 			assertThat(plan.flows()).doesNotHaveDuplicates()
-				.allSatisfy((flow) -> assertThat(flow.purpose()).isNotBlank());
+				.allSatisfy((flow) -> assertThat(flow.purpose().english()).isNotBlank());
 		}
 	}
 

@@ -18,6 +18,7 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Advice for tests that don't depend on rules. Unspecified settings keep their default
@@ -50,8 +51,9 @@ public final class ExampleAdvice {
 		values.putAll(settings);
 		Map<String, Finding> reasons = new HashMap<>();
 		values.keySet()
-			.forEach((key) -> reasons.put(key, new Finding("rule-of-" + key, new Effect.SetValue(key, "set"),
-					Map.of("rto", "30s"), "A reason for " + key + " that a person can read.", List.of())));
+			.forEach((key) -> reasons.put(key,
+					new Finding("rule-of-" + key, new Effect.SetValue(key, "set"), Map.of("rto", "30s"),
+							Message.plain("A reason for " + key + " that a person can read."), List.of())));
 		return new Advice(Answers.of(questionnaire(), answers), design, List.of(), List.of(), List.of(),
 				new Settings(values, reasons), "0123456789abcdef");
 	}

@@ -12,6 +12,7 @@ import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Message;
 
 /** Checks that the invariants shared by all plans detect violations. */
 class NetworkInvariantsTests extends InvariantsTestBase {
@@ -32,7 +33,8 @@ class NetworkInvariantsTests extends InvariantsTestBase {
 			plan.hosts.set(1, new Host(first.name(), new Ipv4Address("192.0.2.100"), first.roles()));
 			return plan;
 		}, "pg1, 192.0.2.100 twice"), new Break("ports-mean-one-thing", Design.SIMPLE, (plan) -> {
-			plan.flows.add(new Flow(Party.POSTGRESQL, Party.ETCD, Ports.PATRONI, "tcp", "a second owner"));
+			plan.flows
+				.add(new Flow(Party.POSTGRESQL, Party.ETCD, Ports.PATRONI, "tcp", Message.plain("a second owner")));
 			return plan;
 		}, "port 8008 is used by both the database hosts and the etcd hosts"),
 				new Break("firewall-opens-every-port", Design.FULL, (plan) -> {
@@ -40,7 +42,7 @@ class NetworkInvariantsTests extends InvariantsTestBase {
 					return plan;
 				}, "port [2380] for etcd is closed on etcd1"),
 				new Break("firewall-opens-nothing-else", Design.FULL, (plan) -> {
-					plan.flows.add(new Flow(Party.POSTGRESQL, Party.HAPROXY, 9999, "tcp", "nothing"));
+					plan.flows.add(new Flow(Party.POSTGRESQL, Party.HAPROXY, 9999, "tcp", Message.plain("nothing")));
 					return plan;
 				}, "[9999] is open on lb1; [9999] is open on lb2"),
 				new Break("hba-covers-whom-the-firewall-lets-in", Design.FULL, (plan) -> {

@@ -22,14 +22,14 @@ class RebuildTests {
 	void aRebuildUsesHalfTheBandwidth(int link, String maxRate, String speed, String network) {
 		Rebuild rebuild = Rebuild.of(plan(link));
 		assertThat(rebuild.maxRate()).isEqualTo(maxRate);
-		assertThat(rebuild.speed()).isEqualTo(speed);
-		assertThat(rebuild.network()).isEqualTo(network);
+		assertThat(rebuild.speed().english()).isEqualTo(speed);
+		assertThat(rebuild.network().english()).isEqualTo(network);
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "100, 23.3 hours", "1000, 2.3 hours", "10000, 14 minutes", "400000, 8 minutes" })
 	void aFasterNetworkShortensTheRebuild(int link, String time) {
-		assertThat(Rebuild.of(plan(link)).time()).isEqualTo(time);
+		assertThat(Rebuild.of(plan(link)).time().english()).isEqualTo(time);
 	}
 
 	@Test

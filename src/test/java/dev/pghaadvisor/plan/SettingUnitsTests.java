@@ -3,6 +3,7 @@ package dev.pghaadvisor.plan;
 import java.util.List;
 
 import dev.pghaadvisor.plan.settings.PostgresSettings;
+import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,8 +37,8 @@ class SettingUnitsTests {
 	}
 
 	private static PostgresSettings with(String name, String value) {
-		return new PostgresSettings(
-				List.of(new PostgresSettings.Setting(name, value, "A test.", PostgresSettings.Scope.LOCAL)));
+		return new PostgresSettings(List
+			.of(new PostgresSettings.Setting(name, value, Message.plain("A test."), PostgresSettings.Scope.LOCAL)));
 	}
 
 }

@@ -71,7 +71,9 @@ class AdviceHoldsTests {
 					.stream()
 					// A driver's fault is no failure of a host.
 					.filter((warning) -> !warning.rule().equals("pdo-loses-pooled-writes"))
-					.filter((warning) -> warning.message().matches(".*(" + denials.get(verdict.question()) + ").*"))
+					.filter((warning) -> warning.message()
+						.english()
+						.matches(".*(" + denials.get(verdict.question()) + ").*"))
 					.forEach((warning) -> wrong.putIfAbsent(warning.rule(), advice.given() + " " + request.typed())));
 		});
 		assertThat(wrong).isEmpty();
@@ -124,7 +126,7 @@ class AdviceHoldsTests {
 				.filter((name) -> advice.warnings()
 					.stream()
 					.noneMatch((warning) -> name.startsWith("far") ? warning.rule().equals("standby-hosts-are-unused")
-							: warning.message().matches(".*Not used: .*\\b" + name + "\\b.*")))
+							: warning.message().english().matches(".*Not used: .*\\b" + name + "\\b.*")))
 				.forEach((name) -> wrong.putIfAbsent(name + " " + kind, advice.given() + " " + request.typed()));
 		});
 		assertThat(wrong).isEmpty();

@@ -31,7 +31,7 @@ class ChangesTests {
 	void listsAMissedTargetFirstWithTheLimitAndTheForecast() {
 		ReportView.Notice first = view(Map.of("rto", "30s", "storage", "hdd")).warnings().get(0);
 		assertThat(first.missed()).isTrue();
-		assertThat(first.message()).contains(said("miss.rto", ANY, 30)).containsPattern("for \\d+ s");
+		assertThat(first.headline().english()).contains(said("miss.rto", ANY, 30)).containsPattern("for \\d+ s");
 		assertThat(view(Map.of()).warnings()).noneMatch((notice) -> Boolean.TRUE.equals(notice.missed()));
 	}
 

@@ -38,10 +38,10 @@ class GivenDesignTests {
 			@Worded String advised) {
 		Recommendation recommendation = Recommendations.ADVISOR.consult(Map.of(question, option), Map.of("size", size));
 		ReportView view = WRITER.view(recommendation);
-		assertThat(view.headline()).startsWith("Keep the " + size.split("-")[0] + " design: ");
-		assertThat(view.why()).isEqualTo(KEPT);
+		assertThat(view.headline().english()).startsWith("Keep the " + size.split("-")[0] + " design: ");
+		assertThat(view.why().english()).isEqualTo(KEPT);
 		assertThat(view.changes()).isEmpty();
-		assertThat(view.advised()).startsWith(advised.replaceFirst("[.]$", ""));
+		assertThat(view.advised().english()).startsWith(advised.replaceFirst("[.]$", ""));
 		WRITER.documents(recommendation)
 			.forEach((name, file) -> assertThat(new String(file, StandardCharsets.UTF_8).replace("&#39;", "'")).as(name)
 				.contains("Keep the ", KEPT, advised.replaceFirst("[.]$", ""))
@@ -62,8 +62,8 @@ class GivenDesignTests {
 		ReportView view = WRITER.view(
 				Recommendations.ADVISOR.consult(Recommendations.bare("criticality=internal"), Map.of("hosts", hosts)));
 		assertThat(view.machines()).hasSize(5);
-		assertThat(view.why()).startsWith(said("layout.counted.entered", 5));
-		assertThat(view.advised())
+		assertThat(view.why().english()).startsWith(said("layout.counted.entered", 5));
+		assertThat(view.advised().english())
 			.isEqualTo("Your answers call for the simple design on 3 hosts. Enter 3 hosts to get that size.");
 	}
 
@@ -71,8 +71,8 @@ class GivenDesignTests {
 	void doesNotLabelARuleBasedDesignAsKept() {
 		ReportView view = WRITER.view(Recommendations.ADVISOR.consult(Recommendations.bare("criticality=internal"),
 				Map.of("size", "simple-3")));
-		assertThat(view.headline()).isEqualTo(said("headline.build-simple.on", said("headline.hosts", 3)));
-		assertThat(view.advised()).isEmpty();
+		assertThat(view.headline().english()).isEqualTo(said("headline.build-simple.on", said("headline.hosts", 3)));
+		assertThat(view.advised().english()).isEmpty();
 	}
 
 }

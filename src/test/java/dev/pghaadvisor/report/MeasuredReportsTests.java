@@ -8,8 +8,8 @@ import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.report.document.Markdown;
-import dev.pghaadvisor.report.view.Outage;
 import dev.pghaadvisor.report.view.ReportView;
+import dev.pghaadvisor.support.Sentences;
 import org.junit.jupiter.api.Test;
 
 import static dev.pghaadvisor.support.Sentences.said;
@@ -25,12 +25,12 @@ class MeasuredReportsTests {
 		ReportWriter writer = new ReportWriter(advisor);
 		ReportView view = writer.view(Recommendations.ofRecording(advisor, evidence));
 		ReportView.Side simple = view.sides().get(0);
-		assertThat(simple.forecasts()).allSatisfy((outage) -> assertThat(outage.evidence())
+		assertThat(simple.forecasts()).allSatisfy((outage) -> assertThat(outage.evidence().english())
 			.startsWith(evidence.drills().stream().anyMatch((drill) -> drill.scenario().equals(outage.scenario()))
 					? "measured " : Forecast.NOT_PROVEN.english()));
-		assertThat(simple.measured()).contains(said("measured.nothing-lost", 46));
-		assertThat(view.sides().get(1).measured()).isEmpty();
-		assertThat(view.sides().get(1).forecasts()).extracting(Outage::evidence)
+		assertThat(Sentences.english(simple.measured())).contains(said("measured.nothing-lost", 46));
+		assertThat(Sentences.english(view.sides().get(1).measured())).isEmpty();
+		assertThat(view.sides().get(1).forecasts()).extracting((each) -> each.evidence().english())
 			.containsOnly(Forecast.NOT_PROVEN.english());
 		assertThat(text(writer.html(view))).contains("Measured");
 		assertThat(Markdown.render("details", view)).contains("### Measured\n\n- Recorded on 2026-11-25");
@@ -40,7 +40,7 @@ class MeasuredReportsTests {
 	void omitsMeasurementsWithoutEvidence() {
 		ReportWriter writer = new ReportWriter(Recommendations.ADVISOR);
 		ReportView view = writer.view(Recommendations.simple());
-		assertThat(view.sides()).allSatisfy((side) -> assertThat(side.measured()).isEmpty());
+		assertThat(view.sides()).allSatisfy((side) -> assertThat(Sentences.english(side.measured())).isEmpty());
 		assertThat(Markdown.render("details", view)).doesNotContain("Measured");
 		assertThat(text(writer.html(view))).doesNotContain("Measured");
 	}

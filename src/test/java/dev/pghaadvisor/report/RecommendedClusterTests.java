@@ -48,7 +48,8 @@ class RecommendedClusterTests {
 		assertThat(advice.advice().answers().options()).containsAllEntriesOf(Recommendations.answers(settings));
 		assertThat(view.machines()).hasSize(machines);
 		assertThat(view.decision().unmet()).isEmpty();
-		assertThat(view.headline().contains("no automatic failover")).isEqualTo(advice.plan().shape().single());
+		assertThat(view.headline().english().contains("no automatic failover"))
+			.isEqualTo(advice.plan().shape().single());
 		assertThat(Components.fingerprint(Recommendations.ADVISOR.consult(advice.settled(), advice.inventory()).plan()))
 			.isEqualTo(Components.fingerprint(advice.plan()));
 	}
@@ -75,7 +76,7 @@ class RecommendedClusterTests {
 			"read-scaling=now&read-age=minutes&rto=60s, {action.read-age.reports}" })
 	void aRemedyIsOneActionThatMeetsEverything(String query, @Worded String label) {
 		ReportView.Fix fix = view(consult(query, Map.of())).decision().unmet().get(0).fix();
-		assertThat(fix.words()).isEqualTo(label);
+		assertThat(fix.words().english()).isEqualTo(label);
 		assertThat(consult(fix.query(), Map.of()).missed()).isZero();
 	}
 

@@ -18,9 +18,9 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.report.view.Decision;
 import dev.pghaadvisor.report.view.Recovery;
 import dev.pghaadvisor.report.view.ReportView;
+import dev.pghaadvisor.support.Sentences;
 import dev.pghaadvisor.support.Sweep;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 import org.junit.jupiter.api.Test;
 
 import static dev.pghaadvisor.advice.Recommendations.ADVISOR;
@@ -116,7 +116,7 @@ class SectionsAgreeTests {
 					.ifPresent((met) -> assertThat(number(first(met.reason()), 0)).as(one.name()).isEqualTo(seconds));
 				assertThat(one.view().recovery().automatic()).as(one.name())
 					.filteredOn((row) -> row.id().equals("leader_poweroff"))
-					.allMatch((row) -> row.atMost().english().equals(Messages.text("designs.seconds", seconds)));
+					.allMatch((row) -> row.atMost().english().equals(Sentences.said("designs.seconds", seconds)));
 			});
 		}
 	}
@@ -127,7 +127,7 @@ class SectionsAgreeTests {
 			one.tile("restore").ifPresent((tile) -> {
 				Message takes = one.row("recovery.if.deleted").orElseThrow().takes();
 				assertThat(takes.arguments()).as(one.name()).hasSizeGreaterThan(1);
-				assertThat(tile.value()).as(one.name()).isEqualTo("≈ " + part(takes, 0));
+				assertThat(tile.value().english()).as(one.name()).isEqualTo("≈ " + part(takes, 0));
 			});
 		}
 	}

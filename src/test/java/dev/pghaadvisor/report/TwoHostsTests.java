@@ -47,7 +47,7 @@ class TwoHostsTests {
 		assertThat(view("hosts=two").alternatives().notices())
 			.filteredOn((notice) -> notice.headline().key().equals("third-machine.message"))
 			.singleElement()
-			.satisfies((notice) -> assertThat(notice.fix().words()).contains(said("action.two-servers")));
+			.satisfies((notice) -> assertThat(notice.fix().words().english()).contains(said("action.two-servers")));
 		assertThat(view("hosts=two-and-witness").warnings())
 			.noneMatch((notice) -> notice.headline().key().equals("third-machine.message"));
 	}

@@ -121,12 +121,13 @@ class ArticleCasesTests {
 			.filter((one) -> one.rule().equals("two-sites-fail-over-by-decision"))
 			.findFirst()
 			.orElseThrow();
-		assertThat(warning.change()).contains("witness", "third site", "standby cluster", "promote.yml");
+		assertThat(warning.change().english()).contains("witness", "third site", "standby cluster", "promote.yml");
 	}
 
 	@Test
 	void sharedHardwareTriggersAProminentWarning() {
-		assertThat(advise(Map.of("failure-domains", "shared")).warnings()).extracting(Finding::message)
+		assertThat(advise(Map.of("failure-domains", "shared")).warnings())
+			.extracting((each) -> each.message().english())
 			.anySatisfy((message) -> assertThat(message).contains("can fail together"));
 	}
 

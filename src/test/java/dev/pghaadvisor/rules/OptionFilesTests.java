@@ -53,7 +53,7 @@ class OptionFilesTests {
 		Chosen<Boolean> chosen = with.settings().get(POOLER);
 		assertThat(chosen.value()).isTrue();
 		assertThat(chosen.reason().rule()).isEqualTo("wanted-pooler");
-		assertThat(with.warnings()).extracting(Finding::message).contains("It is new.");
+		assertThat(with.warnings()).extracting((each) -> each.message().english()).contains("It is new.");
 		assertThat(book.rules()).filteredOn((rule) -> rule.id().equals("wanted-pooler"))
 			.extracting(Rule::file)
 			.containsExactly("pooler.yaml");

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -180,7 +181,8 @@ class ProofsTests {
 		Rule ttl = BOOK.resolver().setting("ttl").get(0);
 		List<Rule> rules = new ArrayList<>(BOOK.rules());
 		rules.add(new Rule("says-otherwise", "settings.yaml", ttl.when(), ttl.design(), ttl.failover(),
-				List.of(new Effect.SetValue("ttl", "30")), "It disagrees.", ttl.lead(), ttl.sources(), ttl.traits()));
+				List.of(new Effect.SetValue("ttl", "30")), Message.plain("It disagrees."), ttl.lead(), ttl.sources(),
+				ttl.traits()));
 		assertThat(PROOFS.settings(onlyTtl(BOOK, rules)))
 			.anySatisfy((wrong) -> assertThat(wrong).startsWith("ttl is set to"));
 	}

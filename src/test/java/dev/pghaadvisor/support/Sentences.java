@@ -34,7 +34,7 @@ public final class Sentences {
 	 * between them that has most of the given ones, or else the longest.
 	 */
 	public static String said(String key, Object... given) {
-		String pattern = Messages.SOURCE.getMessage(key, null, Locale.ENGLISH);
+		String pattern = Messages.PLAIN.getMessage(key, null, Locale.ENGLISH);
 		if (!pattern.contains("{")) {
 			return pattern;
 		}
@@ -77,8 +77,9 @@ public final class Sentences {
 			for (Path file : files.filter(Files::isRegularFile).toList()) {
 				Files.readAllLines(file)
 					.stream()
-					.filter((line) -> !line.matches("stored[.].*|\\s*(//|/?[*]|# ).*"))
-					.forEach((line) -> text.append(line.replace("''", "'")).append('\n'));
+					.filter((line) -> !line.matches("\\s*(//|/?[*]|# ).*"))
+					.forEach((line) -> text.append(line.replace("''", "'").replace("\\u00a0", " ").replace("`", ""))
+						.append('\n'));
 			}
 		}
 		catch (IOException ex) {

@@ -8,7 +8,7 @@ import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.OwnSetting;
 import dev.pghaadvisor.questionnaire.InputError;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Message;
 
 /**
  * Explains why the user's own PostgreSQL settings would break the cluster, and which

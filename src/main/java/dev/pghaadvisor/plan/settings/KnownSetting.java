@@ -12,6 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.text.Message;
+
 import org.springframework.core.io.ClassPathResource;
 
 /**
@@ -107,8 +109,10 @@ public record KnownSetting(String name, int since, int until, boolean restart, S
 			case "enum" -> Message.of("valid.one-of", String.join(", ", choices()));
 			case "string" -> Message.of("valid.any-text");
 			default -> this.limits.get(0).isEmpty()
-					? Message.of(this.type.equals("integer") ? "valid.whole-between" : "valid.between", this.limits.get(1), this.limits.get(2))
-					: Message.of("valid.with-unit", unit().format(new BigDecimal(this.limits.get(1))), unit().format(new BigDecimal(this.limits.get(2))), String.join(", ", unit().symbols()));
+					? Message.of(this.type.equals("integer") ? "valid.whole-between" : "valid.between",
+							this.limits.get(1), this.limits.get(2))
+					: Message.of("valid.with-unit", unit().format(new BigDecimal(this.limits.get(1))),
+							unit().format(new BigDecimal(this.limits.get(2))), String.join(", ", unit().symbols()));
 		};
 	}
 

@@ -18,6 +18,7 @@ import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Failover;
+import dev.pghaadvisor.text.Message;
 
 /**
  * A cluster's topology: the roles of each host. Quorum and the failures that the cluster
@@ -148,27 +149,25 @@ public record Nodes(List<Set<Role>> roles) {
 			return Optional.empty();
 		}
 		if (databases() < 2) {
-			return refusal(Message.of("nodes.one-database"),
-					Message.of("nodes.one-database.valid"));
+			return refusal(Message.of("nodes.one-database"), Message.of("nodes.one-database.valid"));
 		}
 		if (databases() > MOST_DATABASES) {
 			return refusal(Message.of("nodes.many-databases", databases()),
 					Message.of("nodes.many-databases.valid", MOST_DATABASES));
 		}
 		if (!Set.of(0, 3, 5, 7).contains(etcdMembers())) {
-			return refusal((etcdMembers() < 3)
-					? Message.of("nodes.few-etcd")
-					: (etcdMembers() > 7) ? Message.of("nodes.many-etcd")
-							: Message.of("nodes.even-etcd", etcdMembers(), etcdMembers() - 1),
+			return refusal(
+					(etcdMembers() < 3) ? Message.of("nodes.few-etcd")
+							: (etcdMembers() > 7) ? Message.of("nodes.many-etcd")
+									: Message.of("nodes.even-etcd", etcdMembers(), etcdMembers() - 1),
 					Message.of("nodes.etcd.valid"));
 		}
 		if (proxies == 1 || proxies > MOST_PROXIES && dedicated(Role.HAPROXY) > 0) {
-			return refusal((proxies == 1) ? Message.of("nodes.one-proxy")
-					: Message.of("nodes.many-proxies", proxies), Message.of("nodes.proxies.valid", MOST_PROXIES));
+			return refusal((proxies == 1) ? Message.of("nodes.one-proxy") : Message.of("nodes.many-proxies", proxies),
+					Message.of("nodes.proxies.valid", MOST_PROXIES));
 		}
 		return (dedicated(Role.HAPROXY) == 0 || dedicated(Role.HAPROXY) == proxies) ? Optional.empty()
-				: refusal(Message.of("nodes.mixed-proxies"),
-						Message.of("nodes.mixed-proxies.valid"));
+				: refusal(Message.of("nodes.mixed-proxies"), Message.of("nodes.mixed-proxies.valid"));
 	}
 
 	private static Optional<InputError> refusal(Message reason, Message valid) {

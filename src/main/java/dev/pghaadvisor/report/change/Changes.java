@@ -221,7 +221,8 @@ public final class Changes {
 		List<String> known = advisor.evaluate(change.then())
 			.risks()
 			.stream()
-			.map((risk) -> risk.message().english()).toList();
+			.map((risk) -> risk.message().english())
+			.toList();
 		return advisor.evaluate(change.now())
 			.risks()
 			.stream()

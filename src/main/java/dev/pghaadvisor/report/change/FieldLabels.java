@@ -7,8 +7,6 @@ import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.inventory.StatedSize;
-import dev.pghaadvisor.questionnaire.Answer;
-import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.report.view.ClusterChange;
@@ -49,7 +47,8 @@ public final class FieldLabels {
 		String[] path = one.what().split(" ");
 		if (questionnaire.asks(one.what())) {
 			Question question = questionnaire.question(one.what());
-			return new ClusterChange.FormWords(question.wording(), List.of(question.labelOf(question.option(one.then())), question.labelOf(question.option(one.now()))));
+			return new ClusterChange.FormWords(question.wording(), List
+				.of(question.labelOf(question.option(one.then())), question.labelOf(question.option(one.now()))));
 		}
 		return path[0].equals("hosts") ? null
 				: new ClusterChange.FormWords((path.length > 1) ? Message.NONE : of(path[0], questionnaire), List.of());

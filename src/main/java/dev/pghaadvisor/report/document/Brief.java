@@ -1,10 +1,7 @@
 package dev.pghaadvisor.report.document;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 
 import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.report.drawing.Diagram;
@@ -15,15 +12,14 @@ import dev.pghaadvisor.report.view.Decision;
 import dev.pghaadvisor.report.view.Drawing;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.report.view.ReportView.GivenAnswer;
-import dev.pghaadvisor.report.view.ReportView.Machine;
 import dev.pghaadvisor.report.view.ReportView.Notice;
 import dev.pghaadvisor.report.view.ReportView.Reason;
 import dev.pghaadvisor.report.view.ReportView.Tile;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
+import dev.pghaadvisor.text.Marked;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.text.Prose;
-import dev.pghaadvisor.text.Term;
 
 /**
  * Selects the parts of a report that a reader needs in the first minute.
@@ -155,21 +151,12 @@ public record Brief(ReportView view) {
 			.toList();
 	}
 
-	/** Splits a translated sentence into words and commands. */
-	public List<Prose> prose(String sentence) {
-		return Prose.of(sentence);
+	public Marked marked(Message sentence) {
+		return new Marked(sentence);
 	}
 
-	/**
-	 * Splits a translated sentence before and after the word that links to the settings.
-	 */
-	public List<String> aroundKeepalives(String sentence) {
-		return Prose.aroundKeepalives(sentence);
-	}
-
-	/** Turns text into HTML in which "5–9 s" doesn't break after its dash. */
-	public String withWholeRanges(String text) {
-		return Prose.withWholeRanges(text);
+	public List<Prose> prose(String markup) {
+		return Prose.of(markup);
 	}
 
 	/** Reasons for the report's design, or all reasons if no design is suitable. */
@@ -220,21 +207,13 @@ public record Brief(ReportView view) {
 		return this.view.answered("assumed");
 	}
 
-	/** Counts the hosts that run the same programs. */
-	public Map<String, Long> machines() {
-		return this.view.machines()
-			.stream()
-			.collect(Collectors.groupingBy(Machine::programs, LinkedHashMap::new, Collectors.counting()));
+	/** Explains the programs that the cluster runs. */
+	public List<Message> programs() {
+		return glossary().programs();
 	}
 
-	/** Explains the terms in the list of machines. */
-	public List<Term> programs() {
-		return terms(machines().keySet() + " " + this.view.facts().hardware());
-	}
-
-	/** Explains the terms in a text, except programs that this cluster doesn't run. */
-	public List<Term> terms(String text) {
-		return Term.in(text, String.join(" ", machines().keySet()), this.view.single());
+	public Glossary glossary() {
+		return new Glossary(this.view.machines(), this.view.single());
 	}
 
 	private boolean isTask(Notice notice) {

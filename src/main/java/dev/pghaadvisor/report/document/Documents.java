@@ -12,6 +12,7 @@ import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.text.Messages;
 import dev.pghaadvisor.text.TextConversion;
+import dev.pghaadvisor.text.Wording;
 import org.thymeleaf.context.Context;
 import org.thymeleaf.spring6.SpringTemplateEngine;
 import org.thymeleaf.templateresolver.ClassLoaderTemplateResolver;
@@ -42,7 +43,8 @@ public final class Documents {
 		templates.setCharacterEncoding(StandardCharsets.UTF_8.name());
 		this.pages.setTemplateResolver(templates);
 		this.pages.setTemplateEngineMessageSource(Messages.SOURCE);
-		new TextConversion((value, context) -> value.toString()).addTo(this.pages);
+		Wording english = new Wording(Messages.SOURCE, Locale.ENGLISH, (written) -> false);
+		new TextConversion((value, context) -> english.of(value)).addTo(this.pages);
 	}
 
 	private static String stylesheet() {

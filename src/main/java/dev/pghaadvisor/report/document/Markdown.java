@@ -58,10 +58,10 @@ public final class Markdown {
 	}
 
 	/** Escapes a sentence, and marks its commands and file names as code. */
-	public static String prose(String sentence) {
-		return Prose.of(sentence)
+	public static String prose(Message sentence) {
+		return Prose.inMarkdown(sentence)
 			.stream()
-			.map((part) -> part.code() ? "`" + part.text() + "`" : text(part.text()))
+			.map((part) -> part.marked() ? "`" + part.text() + "`" : text(part.text()))
 			.collect(Collectors.joining());
 	}
 

@@ -16,7 +16,6 @@ import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.change.Changes;
 import dev.pghaadvisor.report.change.Installed;
-import dev.pghaadvisor.report.view.ClusterChange;
 import dev.pghaadvisor.request.AdviceDocument;
 import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.ClusterRequest;
@@ -152,7 +151,8 @@ class ApiController {
 		List<ClusterRequest> sides = ApiRequest.readPair(request);
 		BundleKind files = sides.get(0).files();
 		ClusterPlan running = plan(sides.get(0), files);
-		return DiffDocument.of(Changes.between(this.advisor, Installed.of(running), plan(Continuation.of(sides.get(1), this.advisor, running), files)));
+		return DiffDocument.of(Changes.between(this.advisor, Installed.of(running),
+				plan(Continuation.of(sides.get(1), this.advisor, running), files)));
 	}
 
 	private ClusterPlan plan(ClusterRequest request, BundleKind files) {

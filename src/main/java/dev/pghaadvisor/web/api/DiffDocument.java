@@ -1,21 +1,35 @@
 package dev.pghaadvisor.web.api;
 
+import java.util.List;
+
+import dev.pghaadvisor.report.view.ClusterChange;
+import dev.pghaadvisor.text.Message;
+import org.jspecify.annotations.Nullable;
+
 /** A change to a running cluster as JSON. */
-record DiffDocument(Sentence headline, List<Value> inputs, List<Value> settings, String postgresql, int switchovers, List<Sentence> actions, List<Sentence> clients, List<Sentence> verdicts, List<Sentence> warnings, List<Sentence> refusals, List<Sentence> byHand, List<String> commands, String diff) {
+record DiffDocument(Sentence headline, List<Value> inputs, List<Value> settings, String postgresql, int switchovers,
+		List<Sentence> actions, List<Sentence> clients, List<Sentence> verdicts, List<Sentence> warnings,
+		List<Sentence> refusals, List<Sentence> byHand, List<String> commands, String diff) {
 
 	static DiffDocument of(ClusterChange change) {
-		return new DiffDocument(Sentence.of(change.headline()), change.inputs().stream().map(Value::of).toList(), change.settings().stream().map(Value::of).toList(), change.postgresql(), change.switchovers(), sentences(change.actions()), sentences(change.clients()), sentences(change.verdicts()), sentences(change.warnings()), sentences(change.refusals()), sentences(change.byHand()), change.commands(), change.diff());
+		return new DiffDocument(Sentence.of(change.headline()), change.inputs().stream().map(Value::of).toList(),
+				change.settings().stream().map(Value::of).toList(), change.postgresql(), change.switchovers(),
+				sentences(change.actions()), sentences(change.clients()), sentences(change.verdicts()),
+				sentences(change.warnings()), sentences(change.refusals()), sentences(change.byHand()),
+				change.commands(), change.diff());
 	}
 
 	private static List<Sentence> sentences(List<Message> messages) {
 		return messages.stream().map(Sentence::of).toList();
 	}
 
-	record Value(String name, String then, String now, Sentence effect, ClusterChange.@Nullable FormWords words, @Nullable Sentence sentence) {
+	record Value(String name, String then, String now, Sentence effect, ClusterChange.@Nullable FormWords words,
+			@Nullable Sentence sentence) {
 
 		static Value of(ClusterChange.ChangedValue value) {
 			Message sentence = value.sentence();
-			return new Value(value.name(), value.then(), value.now(), Sentence.of(value.effect()), value.words(), (sentence != null) ? Sentence.of(sentence) : null);
+			return new Value(value.name(), value.then(), value.now(), Sentence.of(value.effect()), value.words(),
+					(sentence != null) ? Sentence.of(sentence) : null);
 		}
 
 	}
@@ -24,7 +38,10 @@ record DiffDocument(Sentence headline, List<Value> inputs, List<Value> settings,
 	record Sentence(String key, List<Object> arguments, String english) {
 
 		static Sentence of(Message message) {
-			List<Object> arguments = message.arguments().stream().map((one) -> (one instanceof Message part) ? of(part) : one).toList();
+			List<Object> arguments = message.arguments()
+				.stream()
+				.map((one) -> (one instanceof Message part) ? of(part) : one)
+				.toList();
 			return new Sentence(message.key(), arguments, message.english());
 		}
 

@@ -12,7 +12,6 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.questionnaire.Typed;
-import dev.pghaadvisor.report.change.FieldLabels;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.text.Message;
 
@@ -56,8 +55,7 @@ public record CarriedOver(String name, Message label, Message value, boolean ans
 				.prompts()
 				.stream()
 				.filter((prompt) -> names.contains(prompt.question()))
-				.map((prompt) -> new CarriedOver(prompt.question(),
-						prompt.shortLabel(),
+				.map((prompt) -> new CarriedOver(prompt.question(), prompt.shortLabel(),
 						answers.answer(prompt.question()).label(), true)),
 					DERIVED.stream()
 						.filter((field) -> names.contains(field.id()) && typed.containsKey(field.id()))

@@ -20,7 +20,6 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
-import dev.pghaadvisor.report.change.FieldLabels;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.request.RequestVersion;
 import dev.pghaadvisor.text.InvalidInputException;
@@ -43,8 +42,8 @@ import org.springframework.web.util.UriUtils;
  * @param replaced one notice per invalid answer
  * @param canonical whether the query string is minimal
  */
-public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integer> gigabytes,
-		List<Message> replaced, boolean canonical) {
+public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integer> gigabytes, List<Message> replaced,
+		boolean canonical) {
 
 	/** Query parameter that opens the full questionnaire at the given section. */
 	public static final String STEP = "step";
@@ -89,7 +88,7 @@ public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integ
 			}
 			else {
 				replaced.add(Message.of("link.invalid-answer", Printable.of(value), question.wording(),
-						FieldLabels.label(Answers.of(questionnaire, raw).answer(question.id()))));
+						Answers.of(questionnaire, raw).answer(question.id()).label()));
 			}
 		}
 		Optional<AskedCluster> valid = cluster(query.toSingleValueMap());

@@ -21,7 +21,9 @@ final class Translator {
 	}
 
 	private boolean isShipped(Message text) {
-		return Objects.equals(text.written(), this.shipped.get(text.key()));
+		String english = this.shipped.containsKey(text.key()) ? this.shipped.get(text.key())
+				: Messages.PLAIN.getMessage(text.key(), null, null, Locale.ENGLISH);
+		return Objects.equals(text.written(), english);
 	}
 
 }

@@ -114,7 +114,7 @@ final class FormReader {
 
 	/** The errors that no field has taken. */
 	List<Message> rest() {
- return messages(this.unplaced);
+		return messages(this.unplaced);
 	}
 
 	static List<Message> messages(List<InputError> errors) {

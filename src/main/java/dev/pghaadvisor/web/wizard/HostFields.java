@@ -64,7 +64,9 @@ record HostFields(String name, Message legend, String site, List<FormField> main
 			.forEach(more::add);
 		String kind = (site.members().size() == 1 && !row.isBackup()) ? "server" : site.kind(row);
 		return new HostFields(site.name(index), Message.of("row." + site.prefix() + "." + kind, index + 1), place, main,
-				row.isBackup() ? null : reader.field(prefix + StatedRoles.FIELD, Message.of("tabs.roles"), Message.NONE), row.roleIds(), more);
+				row.isBackup() ? null
+						: reader.field(prefix + StatedRoles.FIELD, Message.of("tabs.roles"), Message.NONE),
+				row.roleIds(), more);
 	}
 
 	public List<FormField> fields() {

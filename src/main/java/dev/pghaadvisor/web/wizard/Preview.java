@@ -12,6 +12,7 @@ import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.forecast.requirement.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.questionnaire.Typed;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.files.FilePreview;
 import dev.pghaadvisor.web.files.Marks;
 import dev.pghaadvisor.web.input.Draft;

@@ -18,6 +18,7 @@ import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.questionnaire.Section;
 import dev.pghaadvisor.report.change.Consequence;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.AssumptionForm;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;

@@ -60,8 +60,9 @@ class AddOnTests {
 	@ParameterizedTest
 	@CsvSource({ "small, 1000, 8 min", "medium, 1000, 68 min", "medium, 100, 11.1 h" })
 	void restoreTimeDependsOnSizeAndBandwidth(String size, int link, String time) {
-		assertThat(Restore.of(Persona.WIKI.plan(Map.of("workload", size), Map.of("backupLinkMbit", link))).time())
-			.isEqualTo(time);
+		assertThat(Restore.of(Persona.WIKI.plan(Map.of("workload", size), Map.of("backupLinkMbit", link)))
+			.time()
+			.english()).isEqualTo(time);
 	}
 
 	private static String file(ClusterPlan plan, String path) {

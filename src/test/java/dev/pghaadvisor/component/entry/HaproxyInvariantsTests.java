@@ -13,6 +13,7 @@ import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Message;
 
 /** Breaks each HAProxy invariant. */
 class HaproxyInvariantsTests extends InvariantsTestBase {
@@ -32,12 +33,12 @@ class HaproxyInvariantsTests extends InvariantsTestBase {
 						(plan) -> plan.haproxy(HaproxyTimers.of(new PatroniTimers(20, 5, 5, 0))),
 						"check timers without HAProxy hosts"),
 				new Break("queries-end-before-their-replica-is-late", Design.FULL,
-						(plan) -> plan
-							.setting(new Setting("max_standby_streaming_delay", "60s", "Too long.", Scope.DCS)),
+						(plan) -> plan.setting(new Setting("max_standby_streaming_delay", "60s",
+								Message.plain("Too long."), Scope.DCS)),
 						"max_standby_streaming_delay 60s >= oldest read 60 s"),
 				new Break("applications-only-through-haproxy", Design.FULL, (plan) -> {
-					plan.flows
-						.add(new Flow(Party.APPLICATIONS, Party.POSTGRESQL, Ports.POSTGRESQL, "tcp", "a way round"));
+					plan.flows.add(new Flow(Party.APPLICATIONS, Party.POSTGRESQL, Ports.POSTGRESQL, "tcp",
+							Message.plain("a way round")));
 					return plan;
 				}, "applications reach port 5432 of the database hosts"));
 	}

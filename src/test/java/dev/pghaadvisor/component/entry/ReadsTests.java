@@ -14,6 +14,7 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -122,8 +123,8 @@ class ReadsTests {
 
 	@Test
 	void invalidNumbersAreRejected() {
-		assertThatIllegalArgumentException().isThrownBy(() -> new Reads(0, 10, "", false));
-		assertThatIllegalArgumentException().isThrownBy(() -> new Reads(60, 0, "", false));
+		assertThatIllegalArgumentException().isThrownBy(() -> new Reads(0, 10, Message.plain(""), false));
+		assertThatIllegalArgumentException().isThrownBy(() -> new Reads(60, 0, Message.plain(""), false));
 	}
 
 	private static ClusterPlan plan(Map<String, String> answers) {

@@ -16,6 +16,7 @@ import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,7 +85,9 @@ class AvailabilityTests {
 	@CsvSource({ "0, 99.999", "0.01, 99.999", "24.1, 99.99", "200, 99.95", "400, 99.9", "1000, 99.8", "1030, 99.8",
 			"20000, 96.1", "999999, 0" })
 	void roundsTheTotalDownToThePrecisionOfTheAssumptions(double minutes, String percent) {
-		assertThat(new Availability("99.9", 0, List.of(new Term(Event.MISTAKE, "", 1, minutes * 60, true))).percent())
+		assertThat(
+				new Availability("99.9", 0, List.of(new Term(Event.MISTAKE, Message.plain(""), 1, minutes * 60, true)))
+					.percent())
 			.isEqualTo(percent);
 	}
 
@@ -98,9 +101,10 @@ class AvailabilityTests {
 
 	@Test
 	void theHeaviestRepairCostsMostInAYear() {
-		Term often = new Term(Event.DISK_FULL, "", 1, 1800, true);
-		List<Term> terms = List.of(new Term(Event.MISTAKE, "", 0.1, 3600, true), often,
-				new Term(Event.TWO_HOSTS, "", 0, 7200, true), new Term(Event.CRASH, "", 1000, 10, false));
+		Term often = new Term(Event.DISK_FULL, Message.plain(""), 1, 1800, true);
+		List<Term> terms = List.of(new Term(Event.MISTAKE, Message.plain(""), 0.1, 3600, true), often,
+				new Term(Event.TWO_HOSTS, Message.plain(""), 0, 7200, true),
+				new Term(Event.CRASH, Message.plain(""), 1000, 10, false));
 		assertThat(new Availability("99.9", 100, terms).heaviestRepair()).contains(often);
 	}
 

@@ -244,9 +244,10 @@ public class ForecastsTests {
 		assertThat(shortfall).hasValueSatisfying((finding) -> {
 			assertThat(finding.effect()).isInstanceOf(Effect.Miss.class);
 			assertThat(finding.answers()).containsExactly(Map.entry("rto", "30s"));
-			assertThat(finding.message()).contains(number, "30 s");
-			assertThat(finding.because()).contains(said("miss.rto.because", 30), said("miss.rto.because", ANY, ANY, 8));
-			assertThat(finding.change()).isNotBlank();
+			assertThat(finding.message().english()).contains(number, "30 s");
+			assertThat(finding.because().english()).contains(said("miss.rto.because", 30),
+					said("miss.rto.because", ANY, ANY, 8));
+			assertThat(finding.change().english()).isNotBlank();
 			assertThat(finding.sources()).isNotEmpty();
 		});
 	}

@@ -50,8 +50,8 @@ class RpoTests {
 			.replace("maximum-lag-on-failover: \"10485760\"", "maximum-lag-on-failover: \"1073741824\""));
 		RuleBook book = RuleBook.load(this.folder, SupportedChoices.ALL);
 		Finding finding = shortfall(book, Map.of("rpo", "seconds")).orElseThrow();
-		assertThat(finding.message()).contains(said("miss.rpo", 132), said("miss.rpo", ANY, 60));
-		assertThat(finding.because()).contains(said("miss.rpo.because", 1024));
+		assertThat(finding.message().english()).contains(said("miss.rpo", 132), said("miss.rpo", ANY, 60));
+		assertThat(finding.because().english()).contains(said("miss.rpo.because", 1024));
 	}
 
 	@Test

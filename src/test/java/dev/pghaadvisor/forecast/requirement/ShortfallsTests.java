@@ -40,22 +40,25 @@ class ShortfallsTests {
 	@Test
 	void showsBothNumbersAndAFixWhenTheTargetIsMissedWithNoOneOnCall() {
 		Effect.Miss miss = missed(Map.of("team", "none")).orElseThrow();
-		assertThat(miss.message()).matches("The estimated availability is 99[.]\\d+%[.] Your target is 99[.]9%[.]");
-		assertThat(miss.change()).startsWith(said("miss.year.staffed", "99.95"))
+		assertThat(miss.message().english())
+			.matches("The estimated availability is 99[.]\\d+%[.] Your target is 99[.]9%[.]");
+		assertThat(miss.change().english()).startsWith(said("miss.year.staffed", "99.95"))
 			.endsWith(" Alternatively, lower the target.");
 	}
 
 	@Test
 	void suggestsSpreadingHostsThatShareHardware() {
-		assertThat(missed(Map.of("failure-domains", "shared", "availability", "99.95")).orElseThrow().change())
+		assertThat(
+				missed(Map.of("failure-domains", "shared", "availability", "99.95")).orElseThrow().change().english())
 			.startsWith(said("miss.year.spread", "99.95"));
-		assertThat(missed(Map.of("failure-domains", "shared", "availability", "99.99")).orElseThrow().change())
+		assertThat(
+				missed(Map.of("failure-domains", "shared", "availability", "99.99")).orElseThrow().change().english())
 			.startsWith(said("miss.year.both"));
 	}
 
 	@Test
 	void noDesignMeetsFiveNines() {
-		assertThat(missed(Map.of("availability", "99.999", "team", "dba-on-call")).orElseThrow().change())
+		assertThat(missed(Map.of("availability", "99.999", "team", "dba-on-call")).orElseThrow().change().english())
 			.isEqualTo(said("miss.year.lower"));
 	}
 

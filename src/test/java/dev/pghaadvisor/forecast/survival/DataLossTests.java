@@ -20,7 +20,7 @@ class DataLossTests {
 
 	@Test
 	void onlyStrictModeRulesOutALoss() {
-		assertThat(DataLoss.of(ForecastsTests.plan(Design.SIMPLE, Map.of(), "60s")).words())
+		assertThat(DataLoss.of(ForecastsTests.plan(Design.SIMPLE, Map.of(), "60s")).words().english())
 			.isEqualTo(said("loss.usually-none"));
 		assertThat(
 				DataLoss.of(ForecastsTests.plan(Design.SIMPLE, Map.of("synchronous-strict", "on"), "60s")).possible())
@@ -34,7 +34,7 @@ class DataLossTests {
 				Map.of("write-load", load));
 		DataLoss loss = DataLoss.of(Components.plan(advice, Inventory.example(Shape.of(advice))));
 		assertThat(loss.bytes()).isEqualTo(megabytes * 1024 * 1024);
-		assertThat(loss.words()).isEqualTo("≤ 21 s");
+		assertThat(loss.words().english()).isEqualTo("≤ 21 s");
 	}
 
 }

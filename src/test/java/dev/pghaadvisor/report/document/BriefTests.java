@@ -9,6 +9,7 @@ import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.drawing.Diagram;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 
 import static dev.pghaadvisor.support.Sentences.said;
@@ -21,15 +22,14 @@ class BriefTests {
 	@Test
 	void separatesProsFromCons() {
 		Brief brief = brief(Map.of("criticality", "revenue", "failover-errors", "tolerated"));
-		assertThat(brief.pros()).isNotEmpty().allMatch((reason) -> reason.effect().contains("full"));
-		assertThat(brief.cons()).isNotEmpty().allMatch((reason) -> reason.effect().contains("simple"));
+		assertThat(brief.pros()).isNotEmpty().allMatch((reason) -> reason.effect().english().contains("full"));
+		assertThat(brief.cons()).isNotEmpty().allMatch((reason) -> reason.effect().english().contains("simple"));
 	}
 
 	@Test
 	void explainsOnlyProgramsThatTheClusterRuns() {
-		assertThat(brief(Map.of("network", "aws")).terms("Patroni, HAProxy, Keepalived, PgBouncer and WAL"))
-			.extracting((term) -> term.meaning().split(" ", 2)[0])
-			.containsExactly("Patroni", "WAL");
+		assertThat(brief(Map.of("network", "aws")).programs()).extracting(Message::key)
+			.containsExactly("term.patroni", "term.etcd", "term.pgbackrest", "term.wal");
 	}
 
 	@Test

@@ -82,7 +82,7 @@ class DocumentsTests {
 	void listsTheUnencryptedTrafficWarningFirst() {
 		ReportView plain = WRITER
 			.view(Recommendations.ADVISOR.consult(Map.of("encryption", "plain", "backups", "own"), Map.of()));
-		assertThat(plain.warnings().get(0).message()).contains("isn't encrypted");
+		assertThat(plain.warnings().get(0).headline().english()).contains("isn't encrypted");
 		assertThat(WRITER.view(Recommendations.simple()).warnings()).extracting("message")
 			.noneMatch((message) -> message.toString().contains("encrypt"));
 	}
@@ -125,37 +125,35 @@ class DocumentsTests {
 			.stream()
 			.flatMap((side) -> side.forecasts().stream())
 			.toList();
-		assertThat(outages).isNotEmpty().allSatisfy((outage) -> assertThat(outage.evidence()).contains("not proven"));
+		assertThat(outages).isNotEmpty()
+			.allSatisfy((outage) -> assertThat(outage.evidence().english()).contains("not proven"));
 	}
 
 	private static ReportView hostile(ReportView view) {
-		ReportView.Notice notice = new ReportView.Notice("rule", HOSTILE, HOSTILE, HOSTILE, List.of(), true, "grave",
-				new ReportView.Fix(HOSTILE, HOSTILE, List.of(Message.plain(HOSTILE))), "risk", null, null, false);
 		Message text = Message.plain(HOSTILE);
+		ReportView.Notice notice = new ReportView.Notice("rule", text, text, text, List.of(), true, "grave",
+				new ReportView.Fix(text, HOSTILE, List.of(text)), "risk", null, false);
 		ReportView.Machine machine = new ReportView.Machine(HOSTILE, HOSTILE, List.of(HOSTILE), HOSTILE);
-		return new ReportView(view.design(), HOSTILE, HOSTILE, HOSTILE, HOSTILE,
-				List.of(new ReportView.Tile(HOSTILE, HOSTILE, HOSTILE, HOSTILE, false)), HOSTILE,
+		return new ReportView(view.design(), text, text, text, text,
+				List.of(new ReportView.Tile(HOSTILE, text, text, text, false)), HOSTILE,
 				new CoverPage(HOSTILE, HOSTILE, HOSTILE, HOSTILE), view.answers(), view.reasons(), view.changes(),
 				List.of(notice), List.of(notice), view.sides(), view.sizes(), view.rebuild(), List.of(machine),
-				view.ports(), view.settings(), view.availability(), List.of(HOSTILE), List.of(HOSTILE),
-				view.rulesVersion(), view.generatorVersion(), new Alternatives(List.of()),
-				List.of(new ReportView.Contrast(HOSTILE, List.of(HOSTILE, HOSTILE))),
-				new ReportView.Facts(HOSTILE, List.of(Message.plain(HOSTILE)), List.of(Message.plain(HOSTILE)), false,
-						3, Map.of()),
+				view.ports(), view.settings(), view.availability(), view.rulesVersion(), view.generatorVersion(),
+				new Alternatives(List.of()), List.of(new ReportView.Contrast(text, List.of(text, text))),
+				new ReportView.Facts(HOSTILE, List.of(text), List.of(text), false, 3, Map.of()),
 				new Decision(
-						List.of(new Decision.Verdict(HOSTILE, Message.plain(HOSTILE), "missed", Message.plain(HOSTILE),
-								null, notice.fix(), new Said(Message.plain(HOSTILE), true))),
+						List.of(new Decision.Verdict(HOSTILE, text, "missed", text, null, notice.fix(),
+								new Said(text, true))),
 						view.decision().order(), List.of(text), null, List.of(text), List.of(text), null,
 						List.of(text)),
 				null, view.replay(),
-				new ClientSettings(List.of(Message.plain(HOSTILE)), List.of(Message.plain(HOSTILE)),
-						List.of(new ClientSettings.Driver(
-								HOSTILE, Message.plain(HOSTILE), HOSTILE, Message.plain(HOSTILE)))),
+				new ClientSettings(List.of(text), List.of(text),
+						List.of(new ClientSettings.Driver(HOSTILE, text, HOSTILE, text))),
 				new Opening(text, List.of(text), text, text, text, text),
 				new DesignReasons(List
-					.of(new DesignReasons.Topic(HOSTILE, HOSTILE, List.of(new Said(text, true)), List.of(text), true,
+					.of(new DesignReasons.Topic(HOSTILE, text, List.of(new Said(text, true)), List.of(text), true,
 							List.of(new DesignReasons.OtherCluster(new Remedy(text, Map.of(), List.of(text)),
-									new ReportView.Fix(HOSTILE, HOSTILE, List.of(text)))))),
+									new ReportView.Fix(text, HOSTILE, List.of(text)))))),
 						HOSTILE),
 				new Drawing(List.of(machine), text, true, text),
 				new Recovery(List.of(new Recovery.Automatic(HOSTILE, text, text, text)), text,

@@ -7,6 +7,7 @@ import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.view.ClientLane;
 import dev.pghaadvisor.report.view.Outage;
 import dev.pghaadvisor.report.view.ReportView;
+import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 
 import static dev.pghaadvisor.support.Sentences.said;
@@ -20,46 +21,49 @@ class FailureChartTests {
 	@Test
 	void positionsBandsOnTheTimeAxis() {
 		FailureChart.Band band = failures(outage(POWEROFF, 10, 20, 40, false)).rows().get(0).bands().get(0);
-		assertThat(List.of(band.x(), band.expected(), band.width(), band.most())).containsExactly("25.00%", "50.00%",
-				"75.00%", "40.0 s");
+		assertThat(List.of(band.x(), band.expected(), band.width(), band.most().english())).containsExactly("25.00%",
+				"50.00%", "75.00%", "40.0 s");
 		assertThat(band.runs("transaction")).containsExactly("50.00%", "75.00%");
 		assertThat(band.runs("reader")).isEmpty();
 	}
 
 	@Test
 	void aLongDelayByQueriesDoesNotSqueezeTheChart() {
-		FailureChart chart = failures(new Outage(POWEROFF, "", 10, 20, 40, false, "", "", "", "", List.of(), List.of(),
-				new Outage.Figures(3648, "20 s", "3648 s", "10 to 3648 s", ""), false));
+		FailureChart chart = failures(new Outage(POWEROFF, Message.NONE, 10, 20, 40, false, Message.NONE, Message.NONE,
+				Message.NONE, "", List.of(), List.of(),
+				new Outage.Figures(3648, Message.plain("20 s"), Message.plain("3648 s"), Message.plain("10 to 3648 s")),
+				false));
 		assertThat(chart.ticks()).hasSize(5);
-		assertThat(chart.rows().get(0).bands().get(0).most()).isEqualTo("3648 s");
+		assertThat(chart.rows().get(0).bands().get(0).most().english()).isEqualTo("3648 s");
 	}
 
 	@Test
 	void manualRepairsHaveNoEndTimeAndNoRuns() {
 		FailureChart.Band band = failures(outage("disk_full", 1, 2, 3, true)).rows().get(0).bands().get(0);
-		assertThat(band.most()).isEqualTo(said("outage.until-fixed"));
+		assertThat(band.most().english()).isEqualTo(said("outage.until-fixed"));
 		assertThat(band.width()).isEqualTo("100%");
 		assertThat(band.runs("transaction")).isEmpty();
 	}
 
 	@Test
 	void aSecondFailoverWaitsForPatroniInsteadOfAPerson() {
-		FailureChart.Band band = failures(new Outage("failover_again", "", 1, 2, 3, true, "", "", "", "",
+		FailureChart.Band band = failures(new Outage("failover_again", Message.NONE, 1, 2, 3, true, Message.NONE,
+				Message.NONE, Message.NONE, "",
 				List.of(new Outage.Run("transaction", 82, 0, "hangs 26.0, works 90.0, hangs 172.0")), List.of(),
-				new Outage.Figures(3, "2 s", "3 s", "1 to 3 s", ""), true))
+				new Outage.Figures(3, Message.plain("2 s"), Message.plain("3 s"), Message.plain("1 to 3 s")), true))
 			.rows()
 			.get(0)
 			.bands()
 			.get(0);
-		assertThat(band.most()).isEqualTo(said("outage.until-rejoined"));
-		assertThat(band.span()).isEqualTo(said("outage.until-rejoined.lead"));
+		assertThat(band.most().english()).isEqualTo(said("outage.until-rejoined"));
+		assertThat(band.span().english()).isEqualTo(said("outage.until-rejoined.lead"));
 		assertThat(band.lanes()).isEmpty();
 	}
 
 	@Test
 	void aSecondFailoverInAnEarlierReportKeepsItsWords() {
 		FailureChart.Band band = failures(outage("failover_again", 1, 2, 3, true)).rows().get(0).bands().get(0);
-		assertThat(band.most()).isEqualTo(said("outage.until-fixed"));
+		assertThat(band.most().english()).isEqualTo(said("outage.until-fixed"));
 	}
 
 	@Test
@@ -75,8 +79,8 @@ class FailureChartTests {
 	void buildsTheClientTimelineFromTheMedianRun() {
 		FailureChart.Row row = failures(outage(POWEROFF, 10, 20, 40, false)).rows().get(0);
 		assertThat(row.bands().get(0).lanes()).singleElement().satisfies((lane) -> {
-			assertThat(lane.client()).isEqualTo(said("client.transaction"));
-			assertThat(LaneBars.describe(lane)).isEqualTo("works 1.0 s, hangs 29.0 s, works 10.0 s");
+			assertThat(lane.client().english()).isEqualTo(said("client.transaction"));
+			assertThat(LaneBars.describe(lane).english()).isEqualTo("works 1.0 s, hangs 29.0 s, works 10.0 s");
 			assertThat(lane.stretches()).extracting(ClientLane.Stretch::x).containsExactly("0.00%", "2.50%", "75.00%");
 		});
 		assertThat(row.lost()).isTrue();
@@ -90,7 +94,7 @@ class FailureChartTests {
 		assertThat(rows).isNotEmpty().noneMatch(FailureChart.Row::lost).allSatisfy((row) -> {
 			FailureChart.Band full = row.bands().get(0);
 			assertThat(full.recorded()).isFalse();
-			assertThat(full.lanes()).extracting(ClientLane::client)
+			assertThat(full.lanes()).extracting((each) -> each.client().english())
 				.containsExactly(said("client.session"), said("client.transaction"), "A pool", "Readers");
 		});
 		assertThat(rows.get(0).bands().get(0).lanes()).extracting(LaneBars::describe)
@@ -100,16 +104,19 @@ class FailureChartTests {
 	}
 
 	private static FailureChart failures(Outage... outages) {
-		return FailureChart.of(List.of(new ReportView.Side("simple", "Simple", true, 3, List.of(), "", List.of(),
-				List.of(), List.of(), List.of(outages), List.of(), "")));
+		return FailureChart.of(List.of(new ReportView.Side("simple", Message.plain("Simple"), true, 3, List.of(),
+				Message.NONE, List.of(), List.of(), List.of(), List.of(outages), List.of(), Message.NONE)));
 	}
 
 	private static Outage outage(String scenario, double best, double expected, double worst, boolean unbounded) {
-		return new Outage(scenario, scenario, best, expected, worst, unbounded, "", "", "", "",
+		return new Outage(scenario, Message.plain(scenario), best, expected, worst, unbounded, Message.NONE,
+				Message.NONE, Message.NONE, "",
 				List.of(new Outage.Run("transaction", 20, 0, ""),
 						new Outage.Run("transaction", 30, 2, "works 1.0, hangs 30.0, works 55.0")),
 				List.of(new Outage.Expected("session", "hangs 20.0, works 99.0")),
-				new Outage.Figures(worst, expected + " s", worst + " s", best + " to " + worst + " s", ""), false);
+				new Outage.Figures(worst, Message.plain(expected + " s"), Message.plain(worst + " s"),
+						Message.plain(best + " to " + worst + " s")),
+				false);
 	}
 
 }

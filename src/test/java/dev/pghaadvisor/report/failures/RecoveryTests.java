@@ -52,7 +52,8 @@ class RecoveryTests {
 			.findFirst()
 			.orElseThrow()
 			.figures()
-			.atMost();
+			.atMost()
+			.english();
 		assertThat(report.recovery().automatic()).filteredOn((row) -> row.id().equals("replica_poweroff"))
 			.singleElement()
 			.satisfies((row) -> assertThat(row.atMost()).hasToString(bound));

@@ -85,16 +85,17 @@ class OfferFormatsTests {
 		Set<String> seen = new HashSet<>();
 		for (String offer : Stream.of(text.split("Option: ")).skip(1).toList()) {
 			String action = fixes.stream()
-				.map(ReportView.Fix::words)
+				.map((each) -> each.words().english())
 				.filter(offer::startsWith)
 				.max(Comparator.comparing(String::length))
 				.orElse("An unknown offer");
 			expect(seen.add(action), action + " repeats in " + format, query);
-			expect(fixes.stream().anyMatch((fix) -> fix.words().equals(action) && offer.contains(costs(fix))),
+			expect(fixes.stream().anyMatch((fix) -> fix.words().english().equals(action) && offer.contains(costs(fix))),
 					action + " loses its costs in " + format, query);
 		}
 		for (Decision.Verdict verdict : view.decision().unmet()) {
-			expect(format.contains("details") || verdict.fix() == null || seen.contains(verdict.fix().words()),
+			expect(format.contains("details") || verdict.fix() == null
+					|| seen.contains(verdict.fix().words().english()),
 					verdict.question() + " loses its remedy in " + format, query);
 		}
 		if (Set.of("/advice", "report.html", "report.md").contains(format) && view.decision().unmet().isEmpty()) {
@@ -102,7 +103,7 @@ class OfferFormatsTests {
 				.topics()
 				.stream()
 				.flatMap((topic) -> topic.offers().stream())
-				.map((other) -> other.fix().words())
+				.map((other) -> other.fix().words().english())
 				.forEach((action) -> expect(text.contains(action), action + " is missing in " + format, query));
 		}
 		String[] parts = text.split("In return: ");
@@ -124,8 +125,8 @@ class OfferFormatsTests {
 		view.designReasons().topics().forEach((topic) -> topic.offers().forEach((other) -> fixes.add(other.fix())));
 		Optional.ofNullable(decision.layers()).ifPresent((layers) -> fixes.add(layers.fix()));
 		Optional.ofNullable(decision.other())
-			.ifPresent(
-					(other) -> fixes.add(new ReportView.Fix(other.words().english(), other.query(), other.givesUp())));
+			.ifPresent((other) -> fixes
+				.add(new ReportView.Fix(Message.plain(other.words().english()), other.query(), other.givesUp())));
 		return fixes.stream().filter(Objects::nonNull).toList();
 	}
 

@@ -109,7 +109,7 @@ class OffersTests {
 					.anyMatch((one) -> !costs.contains("“" + Message.of("requirement." + one.question()) + "”")));
 		faults.forEach((fault, found) -> {
 			if (found) {
-				this.wrong.putIfAbsent(fix.words() + " " + fault, now.given() + " " + costs);
+				this.wrong.putIfAbsent(fix.words().english() + " " + fault, now.given() + " " + costs);
 			}
 		});
 	}

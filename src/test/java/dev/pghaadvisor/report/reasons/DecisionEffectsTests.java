@@ -21,6 +21,7 @@ import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.view.DesignReasons.Topic;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Sentences;
 import dev.pghaadvisor.support.Sweep;
 import dev.pghaadvisor.support.Worded;
 import dev.pghaadvisor.text.Message;
@@ -148,11 +149,11 @@ class DecisionEffectsTests {
 						Map.of("design", advice.advice().design().other().id()));
 				assertThat(column(advice, 1)).as(advice.given().toString()).isEqualTo(column(linked, 0));
 			});
-		assertThat(WRITER.view(consult("network=routed")).designs()).hasSize(1);
+		assertThat(Sentences.english(WRITER.view(consult("network=routed")).designs())).hasSize(1);
 	}
 
 	private static List<String> column(Recommendation advice, int design) {
-		return Contrasts.of(advice).stream().map((row) -> row.cells().get(design)).toList();
+		return Contrasts.of(advice).stream().map((row) -> Sentences.english(row.cells()).get(design)).toList();
 	}
 
 	@Test
@@ -182,7 +183,7 @@ class DecisionEffectsTests {
 	void onlyUsersOfDebiansPatroniAreWarnedOfIt(String query, boolean warned) {
 		assertThat(consult("platform=debian-12&" + query).warnings()
 			.stream()
-			.anyMatch((one) -> one.because().contains("Patroni 3.0.2"))).isEqualTo(warned);
+			.anyMatch((one) -> one.because().english().contains("Patroni 3.0.2"))).isEqualTo(warned);
 	}
 
 	private static List<Topic> rows(Recommendation advice) {

@@ -7,6 +7,7 @@ import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.bundle.Sample;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.support.Sentences;
 import dev.pghaadvisor.support.Worded;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +27,7 @@ class SidesTests {
 				"failover-errors", "tolerated", "load-balancer", "existing", "layers", "separate", "hosts", hosts),
 				Map.of());
 		assertThat(Sides.of(recommendation)).extracting(ReportView.Side::hosts).containsExactly(own, other);
-		assertThat(Sides.of(recommendation).get(1).parts()).contains(etcd);
+		assertThat(Sentences.english(Sides.of(recommendation).get(1).parts())).contains(etcd);
 	}
 
 	/** Only rarer failures can be older, and the details label each of those. */
@@ -34,7 +35,7 @@ class SidesTests {
 	void aPresetsCommonFailuresNeedNoNoteAboutEarlierTests() {
 		assertThat(RuleBook.bundled().presets()).isNotEmpty().allSatisfy((preset) -> {
 			Recommendation recommendation = Sample.DEFAULT.with(preset.answers(), Map.of()).recommendation();
-			assertThat(Sides.of(recommendation).get(0).whose()).doesNotContain(existing("earlier release"));
+			assertThat(Sides.of(recommendation).get(0).whose().english()).doesNotContain(existing("earlier release"));
 		});
 	}
 

@@ -23,6 +23,7 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.Situation;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.support.Sentences;
 import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 
@@ -49,7 +50,7 @@ class HeadlineTests {
 	@Test
 	void theHeadlineCountsEveryMachine() {
 		clusters().forEach((one) -> {
-			String headline = Headlines.headline(one.plan(), false);
+			String headline = Headlines.headline(one.plan(), false).english();
 			long counted = number(headline, "(\\d+) (hosts|machines)")
 					+ Stream.of("a witness", "a backup host").filter(headline::contains).count();
 			assertThat(view(one).machines()).as(headline).hasSize((int) counted);
@@ -70,7 +71,7 @@ class HeadlineTests {
 		planned().filter((one) -> !Forecasts.leaderFailure(one.forecasts()).unbounded()).forEach((one) -> {
 			ReportView view = view(one);
 			ReportView.Tile tile = tile(view, "Write outage");
-			long bound = number(tile.note(), "The worst case is (\\d+) s");
+			long bound = number(tile.note().english(), "The worst case is (\\d+) s");
 			long queries = one.advice().answers().option("read-scaling").equals("none") ? 0
 					: number(one.plan().postgres().value("max_standby_streaming_delay"), "(\\d+)");
 			assertThat((double) bound).isGreaterThanOrEqualTo(Forecasts.leaderFailure(one.forecasts()).worst()
@@ -80,15 +81,16 @@ class HeadlineTests {
 			boolean scored = one.advice().answers().isAsked("rto");
 			assertThat(
 					tile.wish()
+						.english()
 						.startsWith((limit > 60) ? said("tile.allowed.minutes", limit / 60)
 								: said("tile.allowed.seconds", limit)))
 				.isEqualTo(one.advice().answers().isAsked("rto"));
 			assertThat(tile.kept()).isEqualTo(scored ? kept : null);
 			assertThat(rules(one).contains("rto-not-met")).isEqualTo(scored && !kept);
-			assertThat(view.comparison().get(0).cells().get(0)).endsWith("at most " + bound + " s");
+			assertThat(Sentences.english(view.comparison().get(0).cells()).get(0)).endsWith("at most " + bound + " s");
 			assertThat(view.sizes()).filteredOn(ReportView.Size::recommended)
 				.singleElement()
-				.satisfies((size) -> assertThat(size.outage()).endsWith("at most " + bound + " s"));
+				.satisfies((size) -> assertThat(size.outage().english()).endsWith("at most " + bound + " s"));
 		});
 	}
 
@@ -97,18 +99,18 @@ class HeadlineTests {
 		assertThat(clusters().filter((one) -> !one.plan().synchronous().on()).toList()).isNotEmpty()
 			.allSatisfy((one) -> {
 				ReportView.Tile tile = tile(view(one), "Data loss if the leader");
-				assertThat(number(tile.note(), "(\\d+) MB") * 1024 * 1024)
+				assertThat(number(tile.note().english(), "(\\d+) MB") * 1024 * 1024)
 					.isGreaterThanOrEqualTo(one.plan().maximumLagOnFailover());
-				assertThat(tile.kept()).isEqualTo(
-						number(tile.note(), "At most (\\d+) s") <= Shortfalls.allowedLoss(one.advice().answers()));
+				assertThat(tile.kept()).isEqualTo(number(tile.note().english(), "At most (\\d+) s") <= Shortfalls
+					.allowedLoss(one.advice().answers()));
 			});
 	}
 
 	@Test
 	void availabilityIsCoarseAndNamesWhatItExcludes() {
 		planned().map((one) -> tile(view(one), "Estimated availability")).forEach((tile) -> {
-			assertThat(tile.value()).matches("(\\d+([.]\\d)?|99[.]95|99[.]99|99[.]999)%");
-			assertThat(tile.wish()).contains(said("tile.leaves-out"));
+			assertThat(tile.value().english()).matches("(\\d+([.]\\d)?|99[.]95|99[.]99|99[.]999)%");
+			assertThat(tile.wish().english()).contains(said("tile.leaves-out"));
 		});
 	}
 
@@ -145,7 +147,7 @@ class HeadlineTests {
 	void aReportWithoutFilesNeverDescribesThem() {
 		assertThat(ALL.stream().filter((one) -> !one.hasBundle()).toList()).isNotEmpty()
 			.allSatisfy((one) -> assertThat(view(one).alternatives().notices())
-				.allSatisfy((notice) -> assertThat(notice.message() + notice.change())
+				.allSatisfy((notice) -> assertThat(notice.headline().english() + notice.change().english())
 					.doesNotContainPattern("(?i)(generated|these) files|the bundle")));
 	}
 
@@ -153,9 +155,9 @@ class HeadlineTests {
 	void aReportWithoutFailoverSaysSoAndPromisesNoFailoverTime() {
 		assertThat(planned().filter((one) -> one.plan().shape().single()).toList()).isNotEmpty().allSatisfy((one) -> {
 			ReportView view = view(one);
-			assertThat(view.headline()).endsWith(": no automatic failover");
-			assertThat(tile(view, "Write outage").value()).startsWith("until ");
-			assertThat(new Brief(view).whenTheLeaderDies()).doesNotContainPattern("\\d s");
+			assertThat(view.headline().english()).endsWith(": no automatic failover");
+			assertThat(tile(view, "Write outage").value().english()).startsWith("until ");
+			assertThat(new Brief(view).whenTheLeaderDies().english()).doesNotContainPattern("\\d s");
 			assertThat(view.comparison()).isEmpty();
 		});
 		ReportView distant = WRITER
@@ -189,11 +191,11 @@ class HeadlineTests {
 	@Test
 	void bothDesignsAreComparedOnTheSameRows() {
 		ReportView view = WRITER.view(ADVISOR.consult(Map.of("criticality", "revenue", "hosts", "three"), Map.of()));
-		assertThat(view.comparison()).extracting(ReportView.Contrast::about)
+		assertThat(view.comparison()).extracting((each) -> each.about().english())
 			.containsExactly(said("tile.outage"), said("contrast.waiting"), said("contrast.other-host"),
 					said("contrast.address"), said("contrast.operate"));
-		assertThat(view.comparison()).allSatisfy((row) -> assertThat(row.cells()).hasSize(2));
-		assertThat(view.sides()).allSatisfy((side) -> assertThat(side.doesNotSurvive())
+		assertThat(view.comparison()).allSatisfy((row) -> assertThat(Sentences.english(row.cells())).hasSize(2));
+		assertThat(view.sides()).allSatisfy((side) -> assertThat(Sentences.english(side.doesNotSurvive()))
 			.anyMatch((failure) -> failure.equals(said("stops.any-two"))));
 	}
 
@@ -237,7 +239,11 @@ class HeadlineTests {
 	}
 
 	private static ReportView.Tile tile(ReportView view, String about) {
-		return view.tiles().stream().filter((tile) -> tile.about().startsWith(about)).findFirst().orElseThrow();
+		return view.tiles()
+			.stream()
+			.filter((tile) -> tile.about().english().startsWith(about))
+			.findFirst()
+			.orElseThrow();
 	}
 
 	private static long number(String text, String pattern) {

@@ -21,8 +21,8 @@ class KeyResultsTests {
 	void missedTargetsComeFirst() {
 		List<ReportView.Tile> tiles = view(Map.of("availability", "99.999")).tiles();
 		assertThat(tiles).first().satisfies((tile) -> {
-			assertThat(tile.about()).isEqualTo(said("tile.availability"));
-			assertThat(tile.wish()).contains(said("tile.target", "99.999"));
+			assertThat(tile.about().english()).isEqualTo(said("tile.availability"));
+			assertThat(tile.wish().english()).contains(said("tile.target", "99.999"));
 			assertThat(tile.kept()).isFalse();
 		});
 		assertThat(view(Map.of()).tiles()).noneMatch((tile) -> Boolean.FALSE.equals(tile.kept()));
@@ -30,9 +30,9 @@ class KeyResultsTests {
 
 	@Test
 	void defaultsAreNotShownAsGivenAnswers() {
-		assertThat(view(Map.of()).tiles()).extracting(ReportView.Tile::wish)
+		assertThat(view(Map.of()).tiles()).extracting((each) -> each.wish().english())
 			.noneMatch((wish) -> wish.contains(said("tile.allowed.seconds")));
-		assertThat(view(Map.of("rto", "30s")).tiles()).extracting(ReportView.Tile::wish)
+		assertThat(view(Map.of("rto", "30s")).tiles()).extracting((each) -> each.wish().english())
 			.anyMatch((wish) -> wish.startsWith(said("tile.allowed.seconds", 30)));
 	}
 
@@ -45,17 +45,17 @@ class KeyResultsTests {
 	}
 
 	private static List<String> wishes(Map<String, String> answers) {
-		return view(answers).tiles().stream().map(ReportView.Tile::wish).toList();
+		return view(answers).tiles().stream().map((each) -> each.wish().english()).toList();
 	}
 
 	@Test
 	void blockedAdviceHasNoResults() {
 		ReportView view = WRITER.view(Recommendations.blocked());
 		assertThat(view.tiles()).isEmpty();
-		assertThat(view.why()).isEmpty();
-		assertThat(new Brief(view).whenTheLeaderDies()).isEmpty();
+		assertThat(view.why().english()).isEmpty();
+		assertThat(new Brief(view).whenTheLeaderDies().english()).isEmpty();
 		assertThat(view.title()).hasToString(said("headline.none"));
-		assertThat(new Brief(view).preview()).isEmpty();
+		assertThat(new Brief(view).preview().english()).isEmpty();
 	}
 
 	private static ReportView view(Map<String, String> answers) {
@@ -64,11 +64,13 @@ class KeyResultsTests {
 
 	@Test
 	void theOutageFigureIncludesPoolsAndQueriesOnReplicas() {
-		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).note()).startsWith(said("tile.worst-case", 75));
+		assertThat(view(Map.of("read-scaling", "now")).tiles().get(0).note().english())
+			.startsWith(said("tile.worst-case", 75));
 		assertThat(view(Map.of("read-scaling", "now", "rto", "60s")).tiles().get(0))
-			.extracting(ReportView.Tile::value, ReportView.Tile::kept)
+			.extracting((each) -> each.value().english(), ReportView.Tile::kept)
 			.containsExactly(said("tile.about", 28), false);
-		assertThat(view(Map.of("rto", "60s")).tiles().get(0)).extracting(ReportView.Tile::value, ReportView.Tile::kept)
+		assertThat(view(Map.of("rto", "60s")).tiles().get(0))
+			.extracting((each) -> each.value().english(), ReportView.Tile::kept)
 			.containsExactly(said("tile.about", 28), true);
 	}
 
@@ -77,14 +79,15 @@ class KeyResultsTests {
 		assertThat(
 				view(Map.of("rpo", "zero", "without-standby", "stop", "hosts", "two-and-witness", "rto", "60s")).tiles()
 					.get(0))
-			.extracting(ReportView.Tile::value, ReportView.Tile::kept)
+			.extracting((each) -> each.value().english(), ReportView.Tile::kept)
 			.containsExactly(said("outage.until-host-is-back"), false);
 	}
 
 	@Test
 	void onlySomeAnswersGetASuggestion() {
 		assertThat(view(Map.of("criticality", "internal", "team", "none")).alternatives().notices()).isNotEmpty();
-		assertThat(view(Map.of("hosts", "two", "network", "aws")).headline()).isEqualTo(said("headline.build-two"));
+		assertThat(view(Map.of("hosts", "two", "network", "aws")).headline().english())
+			.isEqualTo(said("headline.build-two"));
 		assertThat(view(Map.of("criticality", "revenue")).alternatives().notices()).isEmpty();
 	}
 

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.web.input;
 
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.support.Sentences;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.util.LinkedMultiValueMap;
@@ -18,7 +19,7 @@ class GivenAnswersTests {
 		query.add("rpo", "Zero");
 		GivenAnswers given = GivenAnswers.of(RuleBook.bundled().questionnaire(), query);
 		assertThat(given.answers().given()).containsEntry("hosts", "five").containsEntry("rpo", "zero");
-		assertThat(given.replaced()).isEmpty();
+		assertThat(Sentences.english(given.replaced())).isEmpty();
 		assertThat(given.canonical()).isFalse();
 	}
 

@@ -5,6 +5,7 @@ import java.util.Map;
 
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.bundle.AnswersFile;
+import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +33,7 @@ class UnusedHostsTests {
 
 		assertThat(after.recommendation().plan().shape())
 			.isEqualTo(answering(Map.of(), answers).recommendation().plan().shape());
-		assertThat(after.recommendation().advice().given()).isEmpty();
+		assertThat(after.recommendation().advice().given().map(Message::english)).isEmpty();
 		assertThat(after.isReady()).isEqualTo(ready);
 		assertThat(after.unusedAddresses()).containsExactly(unused.split(" "));
 		assertThat(AnswersFile.yaml(after.recommendation().plan())).doesNotContain(unused.split(" "));

@@ -4,19 +4,20 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,10 +26,14 @@ class MessagesTests {
 
 	private static final Path RESOURCES = Path.of("src/main/resources");
 
+	private static final List<String> AREAS = List.of("evidence", "input", "pages", "plan", "reports", "review");
+
+	private static final KeyUses USES = new KeyUses();
+
 	private static final Pattern ARGUMENT = Pattern.compile("[{](\\d)");
 
 	@ParameterizedTest
-	@ValueSource(strings = { "pages", "reports", "review", "plan", "input", "evidence" })
+	@FieldSource("AREAS")
 	void everyMessageHasATranslationWithTheSameArguments(String name) throws IOException {
 		Properties english = read(name);
 		Properties german = read(name + "_de");
@@ -45,26 +50,30 @@ class MessagesTests {
 	}
 
 	@Test
-	void theTemplatesUseExactlyTheKeysOfThePages() throws IOException {
-		Set<String> used = new TreeSet<>(
-				Set.of("source.given", "source.assumed", "source.derived", "source.changed", "source.default"));
-		try (Stream<Path> files = Files.walk(RESOURCES.resolve("templates"))) {
-			for (Path file : files.filter(Files::isRegularFile).toList()) {
-				Pattern.compile("#[{]([a-z][\\w.-]+)")
-					.matcher(Files.readString(file))
-					.results()
-					.forEach((key) -> used.add(key.group(1)));
-				// Some keys are a prefix and an id.
-				Set<String> keys = read("pages").stringPropertyNames();
-				Pattern.compile("#[{][$][{]'([\\w.-]+)'")
-					.matcher(Files.readString(file))
-					.results()
-					.forEach((prefix) -> keys.stream()
-						.filter((key) -> key.startsWith(prefix.group(1)))
-						.forEach(used::add));
-			}
+	void everyKeyInTheSourceHasAMessageThatGetsItsArguments() throws IOException {
+		Map<String, String> messages = english();
+		assertThat(USES.inTemplates()).isNotEmpty().isSubsetOf(messages.keySet());
+		assertThat(USES.calls()).hasSizeGreaterThan(500).allSatisfy((call) -> {
+			assertThat(messages.get(call.key())).as(call.key()).isNotNull();
+			assertThat(arguments(messages.get(call.key()))).as(call.key())
+				.allMatch((place) -> Integer.parseInt(place) < call.arguments());
+		});
+	}
+
+	@Test
+	void everyMessageIsUsed() throws IOException {
+		assertThat(english().keySet().stream().filter((key) -> !USES.names(key))).isEmpty();
+		assertThat(USES.names("step.polish-the-servers")).isFalse();
+	}
+
+	private static Map<String, String> english() throws IOException {
+		Map<String, String> messages = new TreeMap<>();
+		for (String area : AREAS) {
+			read(area).forEach(
+					(key, text) -> assertThat(messages.put((String) key, (String) text)).as(key + " is in two files")
+						.isNull());
 		}
-		assertThat(read("pages").stringPropertyNames()).containsExactlyInAnyOrderElementsOf(used);
+		return messages;
 	}
 
 	@Test

@@ -2,16 +2,18 @@ package dev.pghaadvisor.web.language;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
@@ -23,6 +25,7 @@ import dev.pghaadvisor.web.PagesTest;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.http.Cookie;
+import org.assertj.core.api.AssertProvider;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -31,6 +34,7 @@ import org.springframework.http.MediaType;
 import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.test.web.servlet.assertj.MvcTestResultAssert;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 
@@ -41,7 +45,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Exhaustive
 class TranslationTests {
 
-	private static final Set<String> UNKNOWN = Collections.synchronizedSet(new TreeSet<>());
+	/** Code, names and text that is marked as English. */
+	private static final Pattern UNTRANSLATED = Pattern.compile(
+			"(?s)<(code|pre|textarea|script|style)\\b.*?</\\1>|<(\\w+)[^>]* (?:translate=\"no\"|lang=\"en\")[^>]*>.*?</\\2>");
+
+	private static final Pattern TEXT = Pattern
+		.compile(">([^<]+)<| (?:aria-label|title|data-label|data-error|alt)=\"([^\"]+)\"");
+
+	/**
+	 * Common English words that are neither German nor parts of a name, and Thymeleaf's
+	 * mark of a missing key.
+	 */
+	private static final Pattern ENGLISH = Pattern.compile(
+			"(?i)[?]{2}|[{]\\d|(?<![\\p{L}\\d_./=-])(?:the|and|or|of|to|is|are|be|for|from|with|without|you|your|it|its|this|that|not|no|if|can|must|has|have|one|two|each|every|than|by|at|when|enter|hours?|days?|seconds?|minutes|database|writes|reads)(?![\\p{L}\\d_/=-]|[.]\\w)");
+
+	private final Set<String> english = new TreeSet<>();
 
 	@Autowired
 	private MockMvcTester mvc;
@@ -49,12 +67,11 @@ class TranslationTests {
 	@Autowired
 	private Advisor advisor;
 
-	/** Untranslated sentences are written to a file, ready to be translated. */
 	@Test
 	void everySentenceOnEveryPageIsTranslated() throws IOException {
 		pages().stream().distinct().forEach(this::german);
 		for (int status : List.of(400, 403, 404, 410, 413, 429, 500, 503)) {
-			assertThat(this.mvc.get()
+			inGerman(this.mvc.get()
 				.uri("/error")
 				.accept(MediaType.TEXT_HTML)
 				.requestAttr(RequestDispatcher.ERROR_STATUS_CODE, status)
@@ -67,7 +84,7 @@ class TranslationTests {
 			changed("read-scaling=now&criticality=revenue", question.id(), option.id());
 		}));
 		// Covers a rejected form and the report page as its author sees it.
-		assertThat(this.mvc.post()
+		inGerman(this.mvc.post()
 			.uri("/reports")
 			.contentType(MediaType.APPLICATION_FORM_URLENCODED)
 			.with(SecurityMockMvcRequestPostProcessors.csrf())
@@ -77,7 +94,7 @@ class TranslationTests {
 		submitTypos();
 		// Covers real hosts mixed with example values, and a file from an earlier
 		// release.
-		assertThat(this.mvc.post()
+		inGerman(this.mvc.post()
 			.uri("/reports")
 			.contentType(MediaType.APPLICATION_FORM_URLENCODED)
 			.with(SecurityMockMvcRequestPostProcessors.csrf())
@@ -86,7 +103,7 @@ class TranslationTests {
 			.param("hosts[1].address", "192.0.2.12")
 			.param("hosts[2].address", "10.0.0.3")
 			.header(HttpHeaders.ACCEPT_LANGUAGE, "de")).hasStatus(400);
-		assertThat(this.mvc.post()
+		inGerman(this.mvc.post()
 			.uri("/advice")
 			.multipart()
 			.file(new MockMultipartFile("file",
@@ -106,13 +123,18 @@ class TranslationTests {
 			}
 			given(hosts.toArray(String[]::new));
 		}
-		assertThat(this.mvc.get()
+		inGerman(this.mvc.get()
 			.uri(String.valueOf(created))
 			.cookie(new Cookie("deletion", "mine"))
 			.header(HttpHeaders.ACCEPT_LANGUAGE, "de")).hasStatusOk();
-		Path missing = Path.of("target", "untranslated.txt");
-		Files.write(missing, UNKNOWN);
-		assertThat(UNKNOWN).as("untranslated sentences, also listed in " + missing).isEmpty();
+		assertThat(this.english).as("English on German pages").isEmpty();
+	}
+
+	@Test
+	void theSweepRecognisesEnglish() {
+		assertThat(
+				englishIn("<p>Set up <b>the</b> Server</p><p title=\"Enter a name\">Der Host</p><code>not sure</code>"))
+			.containsExactly("the", "Enter a name");
 	}
 
 	/** Requests advice for existing hosts or an existing cluster. */
@@ -121,7 +143,7 @@ class TranslationTests {
 		for (int field = 0; field < fields.length; field += 2) {
 			form.add(fields[field], fields[field + 1]);
 		}
-		assertThat(this.mvc.post()
+		inGerman(this.mvc.post()
 			.uri("/advice")
 			.contentType(MediaType.APPLICATION_FORM_URLENCODED)
 			.with(SecurityMockMvcRequestPostProcessors.csrf())
@@ -188,11 +210,27 @@ class TranslationTests {
 	}
 
 	private void german(String address) {
-		assertThat(this.mvc.get().uri(URI.create(address)).header(HttpHeaders.ACCEPT_LANGUAGE, "de-CH, en;q=0.5"))
+		inGerman(this.mvc.get().uri(URI.create(address)).header(HttpHeaders.ACCEPT_LANGUAGE, "de-CH, en;q=0.5"))
 			.as(address)
 			.hasHeader(HttpHeaders.CONTENT_LANGUAGE, "de")
 			.bodyText()
-			.contains("<html lang=\"de\">");
+			.contains("<html lang=\"de\"");
+	}
+
+	/** Sends a request, and notes the English in its page. */
+	private MvcTestResultAssert inGerman(AssertProvider<MvcTestResultAssert> request) {
+		MvcTestResultAssert result = assertThat(request);
+		this.english.addAll(
+				englishIn(new String(result.actual().getResponse().getContentAsByteArray(), StandardCharsets.UTF_8)));
+		return result;
+	}
+
+	private static List<String> englishIn(String page) {
+		return TEXT.matcher(UNTRANSLATED.matcher(page).replaceAll("<br>"))
+			.results()
+			.map((text) -> Objects.requireNonNullElse(text.group(1), text.group(2)).strip())
+			.filter(ENGLISH.asPredicate())
+			.toList();
 	}
 
 	/** Enters each typo in every cluster field, including the fields of the add-ons. */
@@ -208,7 +246,7 @@ class TranslationTests {
 				.param("extensions", "preloaded")
 				.header(HttpHeaders.ACCEPT_LANGUAGE, "de");
 			InventoryFields.ofCluster().forEach((field) -> request.param(field.id(), typo));
-			assertThat(request).hasStatus(400);
+			inGerman(request).hasStatus(400);
 		}
 	}
 

@@ -16,6 +16,7 @@ import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,25 +42,27 @@ class PatroniInvariantsTests extends InvariantsTestBase {
 						(plan) -> plan.synchronous(new Synchronous(false, 0)),
 						"primary_start_timeout 0 with synchronous_mode off"),
 				new Break("nothing-that-patroni-sets-itself", Design.SIMPLE,
-						(plan) -> plan.setting(new Setting("cluster_name", "x", "", Scope.DCS)), "cluster_name"),
+						(plan) -> plan.setting(new Setting("cluster_name", "x", Message.plain(""), Scope.DCS)),
+						"cluster_name"),
 				new Break("shared-settings-in-the-dcs", Design.SIMPLE,
-						(plan) -> plan.setting(new Setting("max_wal_senders", "10", "", Scope.LOCAL)),
+						(plan) -> plan.setting(new Setting("max_wal_senders", "10", Message.plain(""), Scope.LOCAL)),
 						"max_wal_senders"),
 				new Break("pools-within-max-connections", Design.SIMPLE,
-						(plan) -> plan.setting(new Setting("max_connections", "24", "", Scope.DCS)),
+						(plan) -> plan.setting(new Setting("max_connections", "24", Message.plain(""), Scope.DCS)),
 						"max_connections 24 leaves 14 sessions for applications"),
 				new Break("wal-within-its-disk", Design.SIMPLE,
-						(plan) -> plan.setting(new Setting("max_slot_wal_keep_size", "40GB", "", Scope.LOCAL)),
+						(plan) -> plan
+							.setting(new Setting("max_slot_wal_keep_size", "40GB", Message.plain(""), Scope.LOCAL)),
 						"> 80% of 51200 MB"),
 				new Break("memory-within-the-host", Design.SIMPLE,
-						(plan) -> plan.setting(new Setting("shared_buffers", "6GB", "", Scope.LOCAL)),
+						(plan) -> plan.setting(new Setting("shared_buffers", "6GB", Message.plain(""), Scope.LOCAL)),
 						"shared_buffers 6144 MB + maintenance_work_mem 704 MB + 5 * autovacuum_work_mem 176 MB > half of 12288 MB"),
 				new Break("huge-pages-within-the-host", Design.SIMPLE,
-						(plan) -> plan.setting(new Setting("huge_pages", "try", "", Scope.LOCAL))
-							.setting(new Setting("shared_buffers", "6GB", "", Scope.LOCAL)),
+						(plan) -> plan.setting(new Setting("huge_pages", "try", Message.plain(""), Scope.LOCAL))
+							.setting(new Setting("shared_buffers", "6GB", Message.plain(""), Scope.LOCAL)),
 						" MB of huge pages > half of 12288 MB"),
 				new Break("senders-and-slots-for-every-member", Design.SIMPLE,
-						(plan) -> plan.setting(new Setting("max_replication_slots", "5", "", Scope.DCS)),
+						(plan) -> plan.setting(new Setting("max_replication_slots", "5", Message.plain(""), Scope.DCS)),
 						"max_wal_senders 10, max_replication_slots 5, needed 6"),
 				new Break("fewer-synchronous-standbys-than-replicas", Design.SIMPLE,
 						(plan) -> plan.synchronous(new Synchronous(true, 2)), "2 of 2 replicas are synchronous"));

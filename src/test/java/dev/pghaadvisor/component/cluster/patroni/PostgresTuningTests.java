@@ -175,7 +175,7 @@ class PostgresTuningTests {
 
 	@Test
 	void everySettingHasAReason() {
-		assertThat(full(Map.of("databaseCores", 64)).settings()).extracting(Setting::because)
+		assertThat(full(Map.of("databaseCores", 64)).settings()).extracting((each) -> each.because().english())
 			.allSatisfy((because) -> assertThat(because).isNotBlank().endsWith("."));
 	}
 
@@ -183,7 +183,7 @@ class PostgresTuningTests {
 	void ruleBasedSettingsIncludeTheRulesReason() {
 		assertThat(full(Map.of()).settings()).filteredOn((setting) -> setting.name().equals("max_connections"))
 			.singleElement()
-			.extracting(Setting::because)
+			.extracting((each) -> each.because().english())
 			.isEqualTo("From answers.yaml: rto = 30s. A reason for max-connections that a person can read.");
 	}
 

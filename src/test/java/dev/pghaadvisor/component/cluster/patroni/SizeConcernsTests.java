@@ -31,8 +31,8 @@ class SizeConcernsTests {
 	@CsvSource({ "1, 1000, 22", "8, 1000, 22", "1, 500, 11" })
 	void warnsAboutTooManyConnectionsAndShowsTheRequiredMemory(int memory, String connections, int enough) {
 		Finding concern = concerns(memory, connections).get(0);
-		assertThat(concern.message()).startsWith(connections + " connections can use ");
-		assertThat(concern.change()).startsWith("Give each database host " + enough + " GB");
+		assertThat(concern.message().english()).startsWith(connections + " connections can use ");
+		assertThat(concern.change().english()).startsWith("Give each database host " + enough + " GB");
 		assertThat(concerns(enough, connections)).isEmpty();
 	}
 
@@ -53,8 +53,8 @@ class SizeConcernsTests {
 	void warnsWithTheRequiredDiskSizeIfACloneWouldLoseItsSlot(String size, String load, int disk, String maxWalRate,
 			int enough) {
 		Finding concern = copying(size, load, disk).get(0);
-		assertThat(concern.message()).contains(maxWalRate);
-		assertThat(concern.change()).startsWith("Provide " + enough + " GB of disk space for WAL");
+		assertThat(concern.message().english()).contains(maxWalRate);
+		assertThat(concern.change().english()).startsWith("Provide " + enough + " GB of disk space for WAL");
 		assertThat(copying(size, load, enough)).isEmpty();
 	}
 
@@ -67,7 +67,8 @@ class SizeConcernsTests {
 	@ParameterizedTest
 	@CsvSource({ "large, heavy, 50, 3.3 Gbit/s, 3300", "medium, heavy, 50, 1.7 Gbit/s, 1700" })
 	void suggestsANetworkThatIsFastEnough(String size, String load, int disk, String network, int link) {
-		assertThat(copying(size, load, disk).get(0).change()).contains("connect the database hosts at " + network);
+		assertThat(copying(size, load, disk).get(0).change().english())
+			.contains("connect the database hosts at " + network);
 		assertThat(copying(size, load, disk, link)).isEmpty();
 		assertThat(copying(size, load, disk, link - 200)).isNotEmpty();
 	}
@@ -75,7 +76,7 @@ class SizeConcernsTests {
 	@Test
 	void noNetworkIsSuggestedIfNoneIsFastEnough() {
 		Finding concern = copying("large", "heavy", 1).get(0);
-		assertThat(concern.change()).startsWith("Provide ")
+		assertThat(concern.change().english()).startsWith("Provide ")
 			.contains(" GB of disk space for WAL")
 			.doesNotContain("connect");
 		assertThat(copying("large", "heavy", 1, 400_000)).singleElement();
@@ -88,7 +89,7 @@ class SizeConcernsTests {
 	@Test
 	void warnsAboutASlowCloneAndShowsItsDuration() {
 		assertThat(rebuilding("large", 1000)).singleElement()
-			.satisfies((finding) -> assertThat(finding.message())
+			.satisfies((finding) -> assertThat(finding.message().english())
 				.contains("rebuilding its copy of the data takes about 4.6 hours"));
 		assertThat(rebuilding("large", 2000)).isEmpty();
 		assertThat(rebuilding("medium", 1000)).isEmpty();

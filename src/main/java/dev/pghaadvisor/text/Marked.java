@@ -1,0 +1,5 @@
+package dev.pghaadvisor.text;
+
+/** Asks for a message with its backticks, which {@link Prose} then reads. */
+public record Marked(Message sentence) {
+}

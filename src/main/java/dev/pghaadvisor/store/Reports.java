@@ -128,7 +128,7 @@ public class Reports {
 				(artifact != null) ? artifact.getId() : null);
 		row.addPages(ZipContents.pack("pages", this.pages.write(view, row.created())));
 		row.addEntered(JSON.writeValueAsString(entered));
-		row.addSmallZip(JSON.writeValueAsString(smallZip), (configs != null) ? configs.getId() : null);
+		row.addSmallZip(StoredSmallZip.write(smallZip), (configs != null) ? configs.getId() : null);
 		store(row, Stream.concat(Stream.ofNullable(artifact), Stream.ofNullable(configs)).distinct().toList());
 		return created;
 	}
@@ -266,7 +266,7 @@ public class Reports {
 		return new Lookup.Found(new StoredReport(row.getId(), row.created(), row.rulesVersion(), row.generatorVersion(),
 				new Snapshot(JSON.readTree(snapshot)), strings(answers), inventory(row.inventory()),
 				row.artifactSha256(), row.configsSha256(),
-				(row.smallZip() != null) ? JSON.readValue(row.smallZip(), SmallZip.class) : SmallZip.NONE,
+				(row.smallZip() != null) ? StoredSmallZip.read(row.smallZip()) : SmallZip.NONE,
 				strings(Objects.requireNonNullElse(row.entered(), "{}")),
 				Optional.ofNullable(row.pages()).map(StoredFiles::new).orElse(StoredFiles.NONE)));
 	}

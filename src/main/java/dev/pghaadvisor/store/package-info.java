@@ -1,5 +1,5 @@
 /** Stores and retrieves reports. No other package accesses the database. */
-@ApplicationModule(allowedDependencies = { "plan", "bundle", "advice", "report" })
+@ApplicationModule(allowedDependencies = { "text", "plan", "bundle", "advice", "report" })
 @NullMarked
 package dev.pghaadvisor.store;
 

@@ -25,7 +25,7 @@ public record DatabaseLocale(String name) {
 			name = parts.group(1).toLowerCase(Locale.ROOT) + "_" + parts.group(2).toUpperCase(Locale.ROOT) + ".UTF-8";
 		}
 		else {
-			throw new InvalidInputException(Message.of("field.locale.unknown", Shown.of(name)));
+			throw new InvalidInputException(Message.of("invalid.locale", Shown.of(name)));
 		}
 	}
 

@@ -5,8 +5,6 @@ import java.util.List;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.text.Message;
-import io.swagger.v3.oas.annotations.media.ArraySchema;
-import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,8 +38,7 @@ public record ClusterChange(Message headline, List<ChangedValue> inputs, List<Ch
 	 * @param label empty for a PostgreSQL setting, which the list of settings shows
 	 * @param options the labels of the old and the new answer, or none for a typed value
 	 */
-	public record FormWords(@Schema(implementation = String.class) Message label,
-			@ArraySchema(schema = @Schema(implementation = String.class)) List<Message> options) {
+	public record FormWords(Message label, List<Message> options) {
 	}
 
 	/** The inputs that the list of settings doesn't repeat. */

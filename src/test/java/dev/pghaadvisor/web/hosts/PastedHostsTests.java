@@ -13,6 +13,7 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.TimeLimited;
+import dev.pghaadvisor.text.InvalidInputException;
 import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -237,7 +238,7 @@ class PastedHostsTests {
 		for (String text : texts) {
 			assertThat(catchThrowable(() -> PastedHosts.read(text))).as(Printable.of(text))
 				.satisfiesAnyOf((thrown) -> assertThat(thrown).isNull(),
-						(thrown) -> assertThat(thrown).isExactlyInstanceOf(IllegalArgumentException.class));
+						(thrown) -> assertThat(thrown).isExactlyInstanceOf(InvalidInputException.class));
 		}
 	}
 

@@ -97,7 +97,7 @@ class AssumptionFormTests {
 		assertThat(form.wrong()).singleElement().satisfies((field) -> {
 			assertThat(field.value()).isEqualTo(typed);
 			assertThat(field.error().english()).contains("Until then, 2 is used", "from 0 to 366", "such as 0.5");
-			assertThat(form.event(field)).isEqualTo(Event.CRASH.title(PLAN.shape()));
+			assertThat(form.event(field).english()).isEqualTo(Event.CRASH.title(PLAN.shape()));
 		});
 		assertThat(form.typed().perYear()).doesNotContainKey(Event.CRASH);
 		assertThat(form.typed().perYear().get(Event.MISTAKE)).isEqualTo(3);

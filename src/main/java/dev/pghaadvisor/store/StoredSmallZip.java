@@ -1,0 +1,60 @@
+package dev.pghaadvisor.store;
+
+import java.util.Map;
+
+import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.text.Message;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.context.NoSuchMessageException;
+
+/**
+ * Stores what a report says about its script zip. Each message keeps its key for other
+ * languages, and its English for when a later release rewords or removes that key.
+ */
+final class StoredSmallZip {
+
+	private StoredSmallZip() {
+	}
+
+	static String write(SmallZip zip) {
+		return JsonMapper.shared()
+			.writeValueAsString(Map.of("offered", zip.offered(), "gaps",
+					zip.gaps().stream().map(StoredSmallZip::json).toList(), "refusal", json(zip.refusal())));
+	}
+
+	private static Object json(Object value) {
+		if (value instanceof Message message) {
+			return Map.of("key", message.key(), "arguments",
+					message.arguments().stream().map(StoredSmallZip::json).toList(), "english", message.english());
+		}
+		return (value instanceof Number) ? value : Message.of("text", value).english();
+	}
+
+	static SmallZip read(String json) {
+		JsonNode zip = JsonMapper.shared().readTree(json);
+		return new SmallZip(zip.path("offered").asBoolean(),
+				zip.path("gaps").valueStream().map(StoredSmallZip::message).toList(), message(zip.path("refusal")));
+	}
+
+	private static Message message(JsonNode stored) {
+		String key = stored.path("key").asString("");
+		Message asWritten = Message.written(key, stored.path("english").asString(""));
+		Message today = Message.of(key, stored.path("arguments").valueStream().map(StoredSmallZip::argument).toArray());
+		try {
+			return today.english().equals(asWritten.english()) ? today : asWritten;
+		}
+		catch (NoSuchMessageException | IllegalArgumentException ex) {
+			return asWritten;
+		}
+	}
+
+	private static Object argument(JsonNode stored) {
+		if (stored.isObject()) {
+			return message(stored);
+		}
+		return stored.isNumber() ? stored.numberValue() : stored.asString("");
+	}
+
+}

@@ -1,0 +1,29 @@
+package dev.pghaadvisor.store;
+
+import java.util.List;
+
+import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.text.Message;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class StoredSmallZipTests {
+
+	@Test
+	void keepsKeysAndArgumentsForOtherLanguages() {
+		SmallZip zip = new SmallZip(true, List.of(Message.of("input.line", 1200, Message.of("input.quoted", "db1"))),
+				Message.NONE);
+		assertThat(StoredSmallZip.read(StoredSmallZip.write(zip))).isEqualTo(zip);
+	}
+
+	@Test
+	void showsTheStoredEnglishIfItsKeyWasRewordedOrRemoved() {
+		SmallZip zip = StoredSmallZip.read("""
+				{"offered": true, "refusal": {"key": "", "arguments": [], "english": ""},
+				 "gaps": [{"key": "small-zip.kept-host", "arguments": [], "english": "Reworded."},
+				          {"key": "removed", "arguments": [3], "english": "Removed."}]}""");
+		assertThat(zip.gaps()).map(Message::english).containsExactly("Reworded.", "Removed.");
+	}
+
+}

@@ -80,8 +80,20 @@ public class ErrorPages extends AbstractErrorController {
 	}
 
 	private static Message title(HttpStatus status) {
-		return Message.find("http." + status.value())
-			.orElse(Message.plain(status.value() + " " + status.getReasonPhrase()));
+		return switch (status.value()) {
+			case 400 -> Message.of("http.400");
+			case 403 -> Message.of("http.403");
+			case 404 -> Message.of("http.404");
+			case 405 -> Message.of("http.405");
+			case 406 -> Message.of("http.406");
+			case 410 -> Message.of("http.410");
+			case 413 -> Message.of("http.413");
+			case 415 -> Message.of("http.415");
+			case 429 -> Message.of("http.429");
+			case 500 -> Message.of("http.500");
+			case 503 -> Message.of("http.503");
+			default -> Message.plain(status.value() + " " + status.getReasonPhrase());
+		};
 	}
 
 	@RequestMapping

@@ -18,6 +18,7 @@ import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.forecast.evidence.Recording;
 import dev.pghaadvisor.forecast.evidence.Timers;
 import dev.pghaadvisor.forecast.outage.ClusterFacts;
 import dev.pghaadvisor.forecast.outage.Forecast;
@@ -111,12 +112,11 @@ final class DatedMeasurements {
 		}
 		Timers timers = Timers.of(facts.patroni(), facts.synchronous(), balancer, facts.probes());
 		Shape recorded = shape.withoutAddOns();
-		List<Message> sentences = new ArrayList<>();
-		this.measurements.of(recorded, timers)
-			.forEach((one) -> sentences.addAll(sentences(one.evidence(), shape.addOns())));
+		Optional<Evidence> same = this.measurements.of(recorded, timers).map(Recording::evidence);
+		List<Message> sentences = same.map((evidence) -> sentences(evidence, shape.addOns())).orElse(List.of());
 		return new DesignForecast(cluster,
 				this.measurements.beside(forecasts, recorded, timers, this::withEarlierFiles),
-				sentences.stream().map(Message::english).toList(), this.measurements.outages(recorded, timers));
+				sentences.stream().map(Message::english).toList(), same.map(Evidence::outages).orElse(Map.of()));
 	}
 
 	private List<Message> sentences(Evidence evidence, AddOns addOns) {
@@ -128,6 +128,9 @@ final class DatedMeasurements {
 		sentences.add(lost(drills));
 		if (evidence.timers().synchronousMode() && !evidence.timers().strict() && !evidence.timers().quorum()) {
 			sentences.add(Message.of("measured.earlier-loss"));
+		}
+		if (!evidence.timers().synchronousMode() && drills.stream().allMatch((drill) -> drill.lostWrites() == 0)) {
+			sentences.add(Message.of("measured.asynchronous-loss"));
 		}
 		drills.stream().filter((drill) -> drill.scenario() == Scenario.SWITCHOVER).forEach((drill) -> {
 			sentences.add((drill.readOnlyErrors() == 0) ? Message.of("measured.no-read-only")

@@ -8,6 +8,7 @@ import java.util.Objects;
 
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.evidence.Evidence;
+import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Footprint;
@@ -44,6 +45,14 @@ class DatedMeasurementsTests {
 		assertThat(Recommendations.forecast(recommendation(evidence), Design.SIMPLE).orElseThrow().measured())
 			.anyMatch((sentence) -> sentence.startsWith("60 committed transactions were lost in 46 runs: 30 in “"))
 			.anyMatch((sentence) -> sentence.endsWith(said("measured.two-writers-lost", "0.83", 30, 3)));
+	}
+
+	@Test
+	void anAsynchronousRecordingWithoutALossStillWarnsOfOne() {
+		Evidence kept = Measurements.bundled().files().get("debian-13-simple-3-preset-internal-tool-asynchronous.json");
+		assertThat(Recommendations.forecast(recommendation(kept), Design.SIMPLE).orElseThrow().measured())
+			.map(Object::toString)
+			.contains(said("measured.asynchronous-loss"));
 	}
 
 	@Test

@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.CurrentFigures;
 import dev.pghaadvisor.forecast.evidence.DesignTable;
-import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.rules.Preset;
 import dev.pghaadvisor.text.Message;
@@ -19,11 +18,8 @@ final class EvidenceDocument {
 
 	private final CurrentFigures figures;
 
-	private final Measurements measurements;
-
 	EvidenceDocument(Advisor advisor) {
 		this.figures = CurrentFigures.of(advisor);
-		this.measurements = advisor.measurements();
 	}
 
 	/** One row per preset cluster, with the range of each failure. */
@@ -33,13 +29,13 @@ final class EvidenceDocument {
 				this.figures.clusters()
 					.stream()
 					.filter((one) -> one.defaults() || !one.presets().isEmpty())
-					.map((one) -> List.of(answers(one), join(scenarios.stream()
-						.map((scenario) -> one.evidence()
-							.drill(scenario)
-							.map((drill) -> this.measurements.outages(one.evidence().shape(), one.evidence().timers())
-								.get(scenario)
-								.words() + ((drill.failedRuns() == 0) ? "" : ", " + drill.failedRuns() + " failed"))
-							.orElse("not run")), " | "))));
+					.map((one) -> List.of(answers(one),
+							join(scenarios.stream()
+								.map((scenario) -> one.evidence()
+									.drill(scenario)
+									.map((drill) -> one.evidence().outages().get(scenario).words()
+											+ ((drill.failedRuns() == 0) ? "" : ", " + drill.failedRuns() + " failed"))
+									.orElse("not run")), " | "))));
 	}
 
 	private static String answers(CurrentFigures.Cluster cluster) {

@@ -10,6 +10,7 @@ import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.EvidenceMatrix;
 import dev.pghaadvisor.forecast.evidence.EvidenceTable;
+import dev.pghaadvisor.forecast.evidence.MeasuredOutage;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.forecast.evidence.Timers;
 import dev.pghaadvisor.forecast.outage.ClusterFacts;
@@ -106,16 +107,12 @@ class MeasurementsTests {
 	}
 
 	@Test
-	void usesTheNewerOfTwoRecordings() {
-		Evidence old = evidence(TIMERS, drill(Scenario.LEADER_POWEROFF, false, run(1, "transaction", 9)));
-		Evidence older = new Evidence(old.platform(), old.design(), old.footprint(), old.entry(), old.placement(),
-				old.options(), old.altered(), old.load(), old.versions(), LocalDate.of(2025, 1, 1), old.model(),
-				old.bundleSha256(), old.timers(),
-				List.of(drill(Scenario.LEADER_POWEROFF, false, run(1, "transaction", 7)),
-						drill(Scenario.SWITCHOVER, false, run(1, "transaction", 3))));
-		Measurements both = Measurements.of(Map.of("debian-13-simple-3.json", older, "debian-13-simple-3-x.json", old));
-		assertThat(told(Scenario.LEADER_POWEROFF, TIMERS, both, false)).contains("measured 9.0 s");
-		assertThat(told(Scenario.SWITCHOVER, TIMERS, both, false)).contains("measured 3.0 s", "2025-01-01");
+	void theRangeCoversEveryNewConnectionAndLeavesOutRepairs() {
+		Map<Scenario, MeasuredOutage> outages = evidence(TIMERS, poweroff(),
+				drill(Scenario.DISK_FULL, true, run(1, "transaction", 3)))
+			.outages();
+		assertThat(outages).containsOnlyKeys(Scenario.LEADER_POWEROFF);
+		assertThat(outages.get(Scenario.LEADER_POWEROFF).words()).hasToString("21–22 s");
 	}
 
 	@Test

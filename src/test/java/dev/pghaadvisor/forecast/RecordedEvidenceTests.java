@@ -48,39 +48,18 @@ class RecordedEvidenceTests {
 			"debian-13-full-4w-preset-payments.json postgres_crash, run 1: the outage of 15.29 s is not within -0.2 to 13.6 s",
 			"Its formulas allowed for one confirming replica, and this cluster has two. Today's bound covers the run."),
 			Map.entry(
-					"debian-13-full-3-defaults.json both_lost, run 1: the outage of 30.68 s is not within 2.2 to 30.4 s",
-					"Formulas 13 add the replica's own recovery."),
-			Map.entry(
-					"debian-13-full-3-defaults.json failover_again, run 1: the outage of 81.79 s is not within 19.8 to 50.5 s",
-					"No replica was left until a rewind ended. Formulas 13 give this case no bound."),
-			Map.entry(
-					"debian-13-full-3-defaults.json failover_again, run 1: the outage of 81.88 s is not within 19.8 to 42.5 s",
-					"No replica was left until a rewind ended. Formulas 13 give this case no bound."),
-			Map.entry(
-					"debian-13-full-3-defaults.json all_dark, run 1: the outage of 33.92 s is not within 2.2 to 30.4 s",
-					"Formulas 13 add the replica's own recovery."),
-			Map.entry(
 					"debian-13-full-8-preset-shop.json restart_all, run 1: The cluster was not healthy again within 240 s.",
 					"In the first run, a replica replayed past the fork from the archive. That run had no pg-ha-divergence.timer yet."),
 			Map.entry(
 					"debian-13-full-8-preset-shop.json failover_again, run 1: The cluster was not healthy again within 240 s.",
 					"In the first run, a former leader started without its rewind. That run had no pg-ha-divergence.timer yet."),
 			Map.entry(
-					"debian-13-simple-3-defaults.json leader_freeze, run 1: The virtual IP was on a host that wasn't the leader for 10.9 s.",
-					"The first run was checked against 9 s, but Keepalived gives a silent Patroni up to 13 s."),
-			Map.entry(
 					"debian-12-full-8-rpo-zero-rto-30s.json switchover, run 5: 1 writes were told that the server only reads (25006).",
 					"One write in one of five runs met a server that was no longer the leader."),
 			Map.entry("debian-12-full-8-rpo-zero-rto-30s.json switchover, run 5: 1 writes met a read-only server",
 					"The same write, in the client's own count."),
 			Map.entry(
-					"debian-13-full-5-files-572c13c.json both_lost, run 3: the median of 7.67 s is more than 2.7 s from 10.7 s expected",
-					"All three runs are within the forecast, and sooner than half a loop_wait of 10 s makes it expect."),
-			Map.entry(
-					"debian-13-full-5-files-572c13c.json all_dark, run 4: the median of 7.53 s is more than 2.7 s from 10.7 s expected",
-					"All three runs are within the forecast, and sooner than half a loop_wait of 10 s makes it expect."),
-			Map.entry(
-					"debian-13-simple-3-preset-internal-tool-files-e50131a.json switchover, run 3: the median of 3.86 s is more than 2.0 s from 6.0 s expected",
+					"debian-13-simple-3-preset-internal-tool.json switchover, run 3: the median of 3.86 s is more than 2.0 s from 6.0 s expected",
 					"All three runs are within the forecast, and two of them are sooner than it expects."));
 
 	private static final Measurements RECORDINGS = Measurements.bundled();
@@ -101,7 +80,7 @@ class RecordedEvidenceTests {
 		Stream.concat(Stream.of(Map.<String, String>of()), EvidenceJudge.BOOK.presets().stream().map(Preset::answers))
 			.forEach((answers) -> {
 				ClusterPlan plan = advisor.consult(answers, Map.of()).plan();
-				assertThat(advisor.measurements().of(plan.shape().withoutAddOns(), Timers.of(plan)))
+				assertThat(advisor.measurements().of(plan.shape().withoutAddOns(), Timers.of(plan)).stream())
 					.as(answers.toString())
 					.anyMatch((one) -> !one.evidence().load().isEmpty()
 							&& Stream.of(Scenario.LEADER_POWEROFF, Scenario.POSTGRES_CRASH, Scenario.SWITCHOVER)

@@ -41,23 +41,10 @@ import org.jspecify.annotations.Nullable;
 record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, String altered, String fingerprint,
 		Map<String, String> versions) {
 
-	private static final int SHORT = 7;
-
 	/**
-	 * Switches to a separate file if the existing one has different checksums, formulas
-	 * or versions. A partial recording must not replace a complete one.
+	 * The drills that the file already has for the same bundle, by scenario. A recording
+	 * of other files, formulas or versions is replaced.
 	 */
-	EvidenceFile beside() {
-		if (before().filter((before) -> !isLike(before)).isEmpty()) {
-			return this;
-		}
-		String name = this.file.getFileName().toString().replaceFirst("[.]json$", "");
-		return new EvidenceFile(
-				this.file.resolveSibling(name + "-files-" + this.fingerprint.substring(0, SHORT) + ".json"), this.plan,
-				this.options, this.altered, this.fingerprint, this.versions);
-	}
-
-	/** The drills that the file already has for the same bundle, by scenario. */
 	Map<String, Evidence.Drill> known() {
 		Map<String, Evidence.Drill> known = new LinkedHashMap<>();
 		before().filter(this::isLike)
@@ -83,6 +70,7 @@ record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, St
 			Path draft = this.file.resolveSibling(this.file.getFileName() + ".draft");
 			Files.writeString(draft, evidence.toJson());
 			Files.move(draft, this.file, StandardCopyOption.ATOMIC_MOVE);
+			EvidenceFolder.removeReplacedBy(this.file);
 
 		}
 		catch (IOException ex) {

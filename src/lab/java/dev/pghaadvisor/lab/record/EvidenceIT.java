@@ -1,7 +1,6 @@
 package dev.pghaadvisor.lab.record;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -66,23 +65,17 @@ class EvidenceIT {
 			deployment.verify();
 			try (Stage stage = Stage.set(servers, recorded.plan(), deployment.applicationPassword())) {
 				stage.keepBusy(BackgroundLoad.LIGHT);
-				EvidenceFile file = new EvidenceFile(EvidenceFolders.fileOf(recorded), recorded.plan(),
+				EvidenceFile file = new EvidenceFile(EvidenceFolder.fileOf(recorded), recorded.plan(),
 						recorded.options(), recorded.altered(), Components.fingerprint(recorded.plan()),
 						stage.cluster().versions());
-				EvidenceFile target = DRILLS.isEmpty() ? file : file.beside();
-				Map<String, Evidence.Drill> known = target.known();
+				Map<String, Evidence.Drill> known = file.known();
 				Recording recording = new Recording(stage);
 				recording.play(Recording.drills(Forecasts.of(recorded.plan()))
 					.stream()
 					.filter((drill) -> DRILLS.isEmpty() || DRILLS.contains(drill.name()))
 					.map((drill) -> drill.atMost(mostRuns(drill)))
-					.toList(), EvidenceFile.runs(known), (played) -> target.write(known, played));
+					.toList(), EvidenceFile.runs(known), (played) -> file.write(known, played));
 				assertThat(recording.runs()).isNotEmpty();
-				ReplacedDrills.removeFrom(file.file().getParent());
-				if (Files.notExists(file.file())) {
-					// Stored reports link to the replaced recording's name.
-					Files.move(target.file(), file.file());
-				}
 			}
 		}
 		stopwatch.total();

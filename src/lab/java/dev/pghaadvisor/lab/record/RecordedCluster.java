@@ -27,20 +27,6 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 
 	private static final RuleBook BOOK = RuleBook.bundled();
 
-	/** An experimental change with a name, a description and a command. */
-	private record Alteration(String name, String words, String command) {
-	}
-
-	/**
-	 * Starts a reload timer when HAProxy starts. If the timer already exists, it keeps
-	 * running.
-	 */
-	private static final String RELOADS = """
-			for unit in hosts/*/etc/systemd/system/haproxy.service.d/pg-ha.conf; do
-				echo 'ExecStartPost=-/usr/bin/systemd-run --unit=haproxy-reloads --on-calendar=*:*:0/10 \
-			--timer-property=AccuracySec=100ms /usr/bin/systemctl reload haproxy.service' >>"$unit"
-			done""";
-
 	/** The values of haproxy.cfg and postgres0.yml in Patroni 4.0.7. */
 	private static final String SAMPLES = """
 			sed -i -E 's/inter [0-9]+ms .* rise 1/inter 3s fall 3 rise 2/; s/timeout connect .*/timeout connect 4s/
@@ -49,55 +35,18 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 			s/ primary_start_timeout: .*/ primary_start_timeout: 300/; s/ failsafe_mode: .*/ failsafe_mode: false/
 			s/ maximum_lag_on_failover: .*/ maximum_lag_on_failover: 1048576/' hosts/*/etc/patroni/config.yml""";
 
-	private static final List<Alteration> ALTERATIONS = List.of(new Alteration("etcd3",
-			"Patroni keeps its lock through etcd's v3 API, as most instructions have it: etcd3 instead of etcd in "
-					+ "/etc/patroni/config.yml.",
-			"sed -i 's/^etcd:/etcd3:/' hosts/pg*/etc/patroni/config.yml && "
-					+ "sed -i 's/etcd.[.].hosts/etcd3[.]hosts/' hosts/pg*/usr/local/sbin/pg-ha-patroni-check"),
-			new Alteration("loop-wait-2", "loop_wait is 2 s and retry_timeout 3 s.",
-					"sed -i 's/loop_wait: 5$/loop_wait: 2/; s/retry_timeout: 5$/retry_timeout: 3/' "
-							+ "hosts/pg*/etc/patroni/config.yml"),
-			new Alteration("etcd-leader-together",
-					"The timer moves etcd's leadership onto the host of the PostgreSQL leader instead of away from it.",
-					"""
-							for script in hosts/*/usr/local/sbin/pg-ha-etcd-yield; do
-								check=$(grep 8008/primary "$script")
-								cat >"$script" <<-'END'
-								#!/bin/sh
-								CHECK
-								me=$(pg-ha-etcdctl -w simple endpoint status | cut -d, -f2 | tr -d ' ')
-								for member in $(pg-ha-etcdctl -w simple member list | cut -d, -f5); do
-									pg-ha-etcdctl --endpoints="$member" move-leader "$me" && exit 0
-								done
-								exit 0
-								END
-								sed -i "s#^CHECK#$check#" "$script"
-							done"""),
-			new Alteration("etcd-leader-stays",
-					"The timer leaves etcd's leadership where it is, also on the host of the PostgreSQL leader.",
-					"for script in hosts/*/usr/local/sbin/pg-ha-etcd-yield; do printf '#!/bin/sh\\nexit 0\\n' >\"$script\"; done"),
-			new Alteration("etcd-slow-heartbeats",
-					"etcd beats every 500 ms and elects after 5 s without a beat, instead of 100 ms and 1 s.",
-					"for file in hosts/*/etc/default/etcd; do printf 'ETCD_HEARTBEAT_INTERVAL=500\\nETCD_ELECTION_TIMEOUT=5000\\n' "
-							+ ">>\"$file\"; done"),
-			new Alteration("adverts-1s",
-					"Keepalived announces once a second with the same priority everywhere, as its defaults have it.",
-					"sed -i -E 's/advert_int 0.3$/advert_int 1/; s/priority [0-9]+$/priority 100/' "
-							+ "hosts/*/etc/keepalived/keepalived.conf"),
-			new Alteration("patroni-samples",
-					"The timers and health checks are those of Patroni's sample files. In haproxy.cfg: inter 3s fall 3 rise 2, timeout connect 4s, timeout check 5s and no redispatch. "
-							+ "In Patroni: ttl 30, loop_wait 10, retry_timeout 10, primary_start_timeout 300, maximum_lag_on_failover 1 MB and no failsafe_mode.",
-					SAMPLES),
-			new Alteration("reloads", "HAProxy is reloaded every ten seconds.", RELOADS),
-			new Alteration("reloads-hard-stop",
-					"hard-stop-after is 2 s instead of 30 min and HAProxy is reloaded every ten seconds.",
-					RELOADS + " && sed -i 's/hard-stop-after 30m$/hard-stop-after 2s/' "
-							+ "hosts/*/etc/haproxy/haproxy.cfg"));
+	private static final String SAMPLES_NOTE = "The timers and health checks are those of Patroni's sample files. In haproxy.cfg: inter 3s fall 3 rise 2, timeout connect 4s, timeout check 5s and no redispatch. "
+			+ "In Patroni: ttl 30, loop_wait 10, retry_timeout 10, primary_start_timeout 300, maximum_lag_on_failover 1 MB and no failsafe_mode.";
+
+	/** The Evidence page compares our files with Patroni's samples. */
+	private static final String WITH_SAMPLES = "-patroni-samples";
 
 	private static final List<Persona> SHAPES = List.of(Persona.values());
 
 	/** Turns TLS off to measure its overhead. */
 	private static final String PLAIN = "-plain";
+
+	private static final String ASYNCHRONOUS = "-asynchronous";
 
 	/**
 	 * The name suffix for clusters that use the personas' strict RPO and RTO answers.
@@ -119,20 +68,18 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 
 	/**
 	 * Finds a cluster by name. Each shape has variants with default RPO and RTO, with the
-	 * strict {@link Persona} answers, and with edited files.
+	 * strict {@link Persona} answers, and with Patroni's sample settings.
 	 */
 	public static RecordedCluster of(String name) {
-		for (Alteration alteration : ALTERATIONS) {
-			if (name.endsWith("-" + alteration.name())) {
-				RecordedCluster shipped = of(name.substring(0, name.length() - alteration.name().length() - 1));
-				return new RecordedCluster(name, shipped.options(), alteration.words(), changing(alteration.command()));
-			}
+		if (name.endsWith(WITH_SAMPLES)) {
+			RecordedCluster shipped = of(name.substring(0, name.length() - WITH_SAMPLES.length()));
+			return new RecordedCluster(name, shipped.options(), SAMPLES_NOTE, changing(SAMPLES));
 		}
 		if (name.endsWith(PLAIN)) {
-			RecordedCluster encrypted = of(name.substring(0, name.length() - PLAIN.length()));
-			Map<String, String> options = new HashMap<>(encrypted.options());
-			options.put("encryption", "plain");
-			return new RecordedCluster(name, options, "", "true");
+			return variant(name, PLAIN, Map.of("encryption", "plain"));
+		}
+		if (name.endsWith(ASYNCHRONOUS)) {
+			return variant(name, ASYNCHRONOUS, Map.of("replication", "by-need", "without-standby", "continue"));
 		}
 		if (name.endsWith(DEFAULTS)) {
 			return new RecordedCluster(name, settled(Map.of()), "", "true");
@@ -158,8 +105,14 @@ public record RecordedCluster(String name, Map<String, String> options, String a
 		}
 		throw new IllegalArgumentException("Nothing to record: " + name + ". Valid shapes: "
 				+ SHAPES.stream().map(Persona::shape).collect(Collectors.joining(", ")) + ". Optional suffix: " + STRICT
-				+ ", " + DEFAULTS + " or " + PRESET + "ID" + ". To alter the files, also append one of: -"
-				+ ALTERATIONS.stream().map(Alteration::name).collect(Collectors.joining(", -")));
+				+ ", " + DEFAULTS + " or " + PRESET + "ID" + ". For Patroni's sample settings, also append "
+				+ WITH_SAMPLES);
+	}
+
+	private static RecordedCluster variant(String name, String suffix, Map<String, String> changed) {
+		Map<String, String> options = new HashMap<>(of(name.substring(0, name.length() - suffix.length())).options());
+		options.putAll(changed);
+		return new RecordedCluster(name, options, "", "true");
 	}
 
 	/** A recording must mean the same cluster once the rules suggest other answers. */

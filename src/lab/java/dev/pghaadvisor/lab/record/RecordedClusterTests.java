@@ -1,18 +1,18 @@
 package dev.pghaadvisor.lab.record;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.bundle.Persona;
-import dev.pghaadvisor.forecast.client.Run;
+import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.forecast.evidence.Timers;
+import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.forecast.outage.Forecasts;
 import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.lab.drill.Drill;
@@ -21,7 +21,6 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.support.Exhaustive;
-import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,10 +57,10 @@ class RecordedClusterTests {
 	}
 
 	@Test
-	void debian12IsAlsoRecordedWithTheEtcd3Api() {
-		RecordedCluster altered = RecordedCluster.of("debian-12-simple-3-rpo-zero-rto-30s-etcd3");
-		assertThat(altered.altered()).contains("etcd3");
-		assertThat(altered.options()).isEqualTo(RecordedCluster.of("debian-12-simple-3-rpo-zero-rto-30s").options());
+	void patronisSamplesAreRecordedWithTheSameAnswers() {
+		RecordedCluster altered = RecordedCluster.of("debian-13-full-3-preset-business-patroni-samples");
+		assertThat(altered.altered()).contains("sample files");
+		assertThat(altered.options()).isEqualTo(RecordedCluster.of("debian-13-full-3-preset-business").options());
 	}
 
 	@ParameterizedTest
@@ -97,51 +96,46 @@ class RecordedClusterTests {
 	}
 
 	@Test
-	void everyRecordedClusterHasAllRunsOfTheOriginalScenarios() {
-		SoftAssertions.assertSoftly((softly) -> clusters().forEach((name, files) -> {
-			RecordedCluster recorded = RecordedCluster.of(name);
-			softly.assertThat(files)
-				.as(name)
-				// Older recordings can lack answers that were added later. The first
-				// recordings also had no TLS.
-				.allMatch((evidence) -> evidence.options()
-					.entrySet()
-					.stream()
-					.allMatch((option) -> option.equals(PLAIN) || recorded.options().entrySet().contains(option))
-						&& recorded.altered().equals(evidence.altered()));
-			boolean first = EARLY.contains(files.get(0).shape().preset().orElseThrow())
-					&& files.get(0).shape().placement() == Placement.TOGETHER
-					&& files.get(0).shape().entry() == ClientAccess.KEEPALIVED
-					&& files.stream()
-						.flatMap((file) -> file.drills().stream())
-						.anyMatch((drill) -> FIRST.stream()
-							.filter((scenario) -> !LISTED.contains(scenario))
-							.anyMatch((scenario) -> scenario.id().equals(drill.scenario())));
-			if (recorded.altered().isEmpty() && first) {
-				Recording.drills(Forecasts.of(recorded.plan()))
-					.stream()
-					.filter((drill) -> FIRST.stream().anyMatch((scenario) -> scenario.id().equals(drill.name())))
-					.filter((drill) -> !replaced(files.get(0), drill))
-					.forEach((drill) -> softly.assertThat(runs(files, drill))
-						.as("runs of " + drill.name() + " of " + name)
-						.isGreaterThanOrEqualTo(drill.runs()));
-			}
-		}));
+	void aPresetCanBeRecordedWithAsynchronousReplication() {
+		String name = "debian-13-simple-3-preset-internal-tool-asynchronous";
+		assertThat(Timers.of(RecordedCluster.of(name).plan())).isEqualTo(RECORDINGS.get(name + ".json").timers());
 	}
 
-	/**
-	 * Expects several runs for one cluster per design, and one run for the other
-	 * clusters.
-	 */
-	@ParameterizedTest
-	@CsvSource({ "debian-13-simple-3-rpo-zero-rto-30s, 4", "debian-13-full-5, 3",
-			"debian-13-full-3-rpo-zero-rto-30s, 1", "debian-13-full-8-preset-shop, 1" })
-	void laterDrillsAreRecordedWithAndWithoutSynchronousMode(String name, int least) {
-		List<Evidence> files = clusters().get(name);
-		assertThat(Recording.drills(Forecasts.of(RecordedCluster.of(name).plan())))
-			.filteredOn((drill) -> FIRST.stream().noneMatch((scenario) -> scenario.id().equals(drill.name())))
+	@Test
+	void eachRecordingsNameLeadsToItsAnswers() {
+		RECORDINGS.forEach((file, evidence) -> {
+			RecordedCluster named = RecordedCluster.of(file.replace(".json", ""));
+			// Older recordings can lack answers that were added later. The first
+			// recordings also had no TLS.
+			assertThat(evidence.options().entrySet()).as(file)
+				.allMatch((option) -> option.equals(PLAIN) || named.options().entrySet().contains(option));
+			assertThat(evidence.altered()).as(file).isEqualTo(named.altered());
+		});
+	}
+
+	@Test
+	void everyWholeRecordingHasAllRunsOfTheOriginalScenarios() {
+		RECORDINGS.forEach((file, evidence) -> {
+			boolean whole = evidence.asShipped() && EARLY.contains(evidence.shape().preset().orElseThrow())
+					&& evidence.shape().placement() == Placement.TOGETHER
+					&& evidence.shape().entry() == ClientAccess.KEEPALIVED
+					&& FIRST.stream().anyMatch((one) -> !LISTED.contains(one) && evidence.drill(one).isPresent());
+			if (whole) {
+				// Three runs are enough on a busy database.
+				int enough = evidence.load().isEmpty() ? Integer.MAX_VALUE : 3;
+				scenarios(evidence).filter(FIRST::contains)
+					.forEach((scenario) -> assertThat(runs(evidence, scenario)).as("runs of %s in %s", scenario, file)
+						.isGreaterThanOrEqualTo(Math.min(enough, Drill.of(scenario).runs())));
+			}
+		});
+	}
+
+	@Test
+	void theLaterScenariosAreRecorded() {
+		Evidence shop = RECORDINGS.get("debian-13-full-8-preset-shop.json");
+		assertThat(scenarios(shop)).filteredOn((scenario) -> !FIRST.contains(scenario))
 			.hasSize(7)
-			.allSatisfy((drill) -> assertThat(runs(files, drill)).as(drill.name()).isGreaterThanOrEqualTo(least));
+			.allMatch((scenario) -> runs(shop, scenario) > 0);
 	}
 
 	@ParameterizedTest
@@ -150,35 +144,18 @@ class RecordedClusterTests {
 			"debian-13-simple-6-rpo-zero-rto-30s, leader_poweroff switchover etcd_quorum_loss both_lost",
 			"debian-13-simple-3-three-sites-rpo-zero-rto-30s, leader_poweroff switchover replica_poweroff site_cut" })
 	void shapeSpecificScenariosAreRecorded(String name, String scenarios) {
-		List<Evidence> files = Objects.requireNonNull(clusters().get(name), name);
-		assertThat(scenarios.split(" ")).allSatisfy((scenario) -> assertThat(files)
-			.anySatisfy((file) -> assertThat(file.drills()).extracting(Evidence.Drill::scenario).contains(scenario)));
+		assertThat(RECORDINGS.get(name + ".json").drills()).extracting(Evidence.Drill::scenario)
+			.contains(scenarios.split(" "));
 	}
 
-	/** Returns the recordings for all bundle versions, grouped by cluster name. */
-	private static Map<String, List<Evidence>> clusters() {
-		Map<String, List<Evidence>> clusters = new TreeMap<>();
-		RECORDINGS.forEach((file, evidence) -> clusters
-			.computeIfAbsent(file.replaceFirst("(-files-[0-9a-f]+)?[.]json$", ""), (name) -> new ArrayList<>())
-			.add(evidence));
-		return clusters;
-	}
-
-	/** Returns whether the drill was recorded again on a busy database. */
-	private static boolean replaced(Evidence old, Drill drill) {
-		return RECORDINGS.values()
+	private static Stream<Scenario> scenarios(Evidence evidence) {
+		return Forecasts.of(Recommendations.recorded(evidence.options(), evidence.shape().nodes()))
 			.stream()
-			.anyMatch((other) -> !other.load().isEmpty() && other.isOfTheSameClusterAs(old)
-					&& runs(List.of(other), drill) >= Math.min(3, drill.runs()));
+			.map(Forecast::scenario);
 	}
 
-	private static long runs(List<Evidence> files, Drill drilled) {
-		return files.stream()
-			.flatMap((evidence) -> evidence.drills().stream())
-			.filter((drill) -> drill.scenario().equals(drilled.name()))
-			.flatMap((drill) -> drill.runs().stream().map(Run::run))
-			.distinct()
-			.count();
+	private static int runs(Evidence evidence, Scenario scenario) {
+		return evidence.drill(scenario).map(DrillSummary::runs).orElse(0);
 	}
 
 }

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.forecast.evidence;
 
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -74,6 +75,11 @@ public record DrillSummary(Evidence.Drill drill) {
 	 */
 	public double medianOutage() {
 		return median(Run::forecast);
+	}
+
+	MeasuredOutage measured(RecordedLoad load) {
+		DoubleSummaryStatistics seconds = outageSeconds(Run::forecast).summaryStatistics();
+		return new MeasuredOutage(seconds.getMin(), seconds.getMax(), load);
 	}
 
 	/** Whether a run took longer than the worst case that was forecast for it. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 import dev.pghaadvisor.forecast.client.Run;
 import dev.pghaadvisor.forecast.outage.Forecast;
@@ -126,20 +127,21 @@ public record Evidence(String platform, String design, String footprint, String 
 		return isAbout(shape) && this.timers.equals(timers);
 	}
 
-	/**
-	 * Returns whether both recordings measured the same layout, timers and manual
-	 * changes.
-	 */
-	public boolean isOfTheSameClusterAs(Evidence other) {
-		return shape().equals(other.shape()) && this.timers.equals(other.timers) && this.altered.equals(other.altered);
-	}
-
 	/** Returns the drill for a scenario, if there is one. */
 	public Optional<DrillSummary> drill(Scenario scenario) {
 		return this.drills.stream()
 			.filter((drill) -> drill.scenario().equals(scenario.id()))
 			.findFirst()
 			.map(DrillSummary::new);
+	}
+
+	/** The outages, except those that only ended with a repair. */
+	public Map<Scenario, MeasuredOutage> outages() {
+		return this.drills.stream()
+			.filter((drill) -> !drill.unbounded())
+			.map(DrillSummary::new)
+			.collect(
+					Collectors.toMap(DrillSummary::scenario, (drill) -> drill.measured(RecordedLoad.parse(this.load))));
 	}
 
 	/**

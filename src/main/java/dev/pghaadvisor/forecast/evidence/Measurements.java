@@ -3,11 +3,10 @@ package dev.pghaadvisor.forecast.evidence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -15,7 +14,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.outage.Forecast;
-import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
@@ -24,16 +22,10 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Everything that the lab has recorded. */
+/** What the lab has measured, with one recording for each cluster. */
 public final class Measurements {
 
 	private static final String BUNDLED = "classpath*:evidence/*.json";
-
-	/**
-	 * A switchover's time differs more between recordings than within one, so this folder
-	 * keeps the switchovers of replaced recordings.
-	 */
-	private static final String SWITCHOVERS = "classpath*:switchovers/*.json";
 
 	private static final String ENDING = ".json";
 
@@ -43,14 +35,10 @@ public final class Measurements {
 	 */
 	private final SortedMap<String, Supplier<Evidence>> files;
 
-	private final Collection<Supplier<Evidence>> switchovers;
+	private static final Supplier<Measurements> SHIPPED = SingletonSupplier.of(() -> new Measurements(list()));
 
-	private static final Supplier<Measurements> SHIPPED = SingletonSupplier
-		.of(() -> new Measurements(list(BUNDLED), list(SWITCHOVERS).values()));
-
-	private Measurements(SortedMap<String, Supplier<Evidence>> files, Collection<Supplier<Evidence>> switchovers) {
+	private Measurements(SortedMap<String, Supplier<Evidence>> files) {
 		this.files = files;
-		this.switchovers = switchovers;
 	}
 
 	/** Lists the evidence files that ship with the advisor. */
@@ -58,18 +46,18 @@ public final class Measurements {
 		return SHIPPED.get();
 	}
 
-	private static SortedMap<String, Supplier<Evidence>> list(String pattern) {
+	private static SortedMap<String, Supplier<Evidence>> list() {
 		try {
 			SortedMap<String, Supplier<Evidence>> files = new TreeMap<>();
 			// Spring can list folders in nested jars.
-			for (Resource file : new PathMatchingResourcePatternResolver().getResources(pattern)) {
+			for (Resource file : new PathMatchingResourcePatternResolver().getResources(BUNDLED)) {
 				String name = String.valueOf(file.getFilename());
 				files.put(name, SingletonSupplier.of(() -> read(name, file)));
 			}
 			return files;
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read " + pattern, ex);
+			throw new UncheckedIOException("Cannot read " + BUNDLED, ex);
 		}
 	}
 
@@ -90,7 +78,7 @@ public final class Measurements {
 	public static Measurements of(Map<String, Evidence> files) {
 		SortedMap<String, Supplier<Evidence>> given = new TreeMap<>();
 		files.forEach((name, evidence) -> given.put(name, SingletonSupplier.of(named(name, evidence))));
-		return new Measurements(given, List.of());
+		return new Measurements(given);
 	}
 
 	private static Evidence named(String name, Evidence evidence) {
@@ -109,15 +97,9 @@ public final class Measurements {
 		return all;
 	}
 
-	/**
-	 * Returns the recordings of identical clusters, newest first. If the dates are equal,
-	 * recordings with TLS come first.
-	 */
-	public List<Recording> of(Shape shape, Timers timers) {
-		return recordings(shape).filter((one) -> one.evidence().timers().equals(timers))
-			.sorted(Comparator.comparing((Recording one) -> one.evidence().recorded(), Comparator.reverseOrder())
-				.thenComparing((one) -> one.evidence().isUnencrypted()))
-			.toList();
+	/** Returns the recording of an identical cluster. */
+	public Optional<Recording> of(Shape shape, Timers timers) {
+		return recordings(shape).filter((one) -> one.evidence().timers().equals(timers)).findFirst();
 	}
 
 	/** Reads the recordings of a design on a platform, one at a time. */
@@ -144,42 +126,15 @@ public final class Measurements {
 	 */
 	public List<Forecast> beside(List<Forecast> forecasts, Shape shape, Timers timers,
 			Predicate<Evidence> earlierFiles) {
-		List<Recording> same = of(shape, timers);
+		Optional<Recording> same = of(shape, timers);
 		List<Recording> near = recordings(shape)
 			.filter((one) -> one.evidence().timers().synchronousMode() == timers.synchronousMode())
 			.sorted(Comparator.comparing((one) -> one.evidence().timers().distance(timers)))
 			.toList();
 		return forecasts.stream()
-			.map((forecast) -> same.stream()
-				.flatMap((one) -> one.measured(forecast, earlierFiles.test(one.evidence())).stream())
-				.findFirst()
+			.map((forecast) -> same.flatMap((one) -> one.measured(forecast, earlierFiles.test(one.evidence())))
 				.or(() -> near.stream().flatMap((one) -> one.nearest(forecast, earlierFiles).stream()).findFirst())
 				.orElse(forecast))
-			.toList();
-	}
-
-	/** The outages of identical clusters, except those that only ended with a repair. */
-	public Map<Scenario, MeasuredOutage> outages(Shape shape, Timers timers) {
-		Map<Scenario, MeasuredOutage> outages = new EnumMap<>(Scenario.class);
-		for (Recording recording : of(shape, timers)) {
-			Evidence latest = recording.evidence();
-			for (Evidence.Drill drill : latest.drills()) {
-				if (!drill.unbounded()) {
-					outages.computeIfAbsent(new DrillSummary(drill).scenario(),
-							(scenario) -> MeasuredOutage.of(scenario, latest, replacedBy(latest, scenario)));
-				}
-			}
-		}
-		return outages;
-	}
-
-	private List<Evidence> replacedBy(Evidence latest, Scenario scenario) {
-		if (scenario != Scenario.SWITCHOVER) {
-			return List.of();
-		}
-		return this.switchovers.stream()
-			.map(Supplier::get)
-			.filter((one) -> one.isOfTheSameClusterAs(latest) && !latest.drills().containsAll(one.drills()))
 			.toList();
 	}
 

@@ -21,6 +21,7 @@ import dev.pghaadvisor.report.drawing.ReplayChart;
 import dev.pghaadvisor.report.drawing.ReplayConclusion;
 import dev.pghaadvisor.report.drawing.Replays;
 import dev.pghaadvisor.report.view.Replay;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.GivenAnswers;
 
 import org.springframework.stereotype.Controller;
@@ -58,6 +59,7 @@ class EvidenceController {
 	String evidence(@RequestParam(defaultValue = "") String failure, @RequestParam(defaultValue = "") String setup,
 			Model model) {
 		model.addAllAttributes(this.tables.get());
+		model.addAttribute("switchovers", Message.of("evidence.switchovers-vary"));
 		RecordedFailure shown = chosen(failure, RecordedFailure.POWER_LOSS);
 		Replay replay = Replays.of(shown, chosen(setup, RecordedSetup.VIP_ON_LEADER));
 		model.addAttribute("replayChart", new ReplayChart(Replays.abridged(replay)));

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Fills the template of src/lab/records/results.md with the recorded runs. */
-record ResultsPage(List<Suite> suites, List<Run> runs, Map<String, Failure.Excuse> excuses) {
+record ResultsPage(List<Suite> suites, List<Run> runs) {
 
 	String markdown() throws IOException {
 		Map<String, String> methods = Methods.bySuite();
@@ -25,12 +25,11 @@ record ResultsPage(List<Suite> suites, List<Run> runs, Map<String, Failure.Excus
 	}
 
 	private String failures() {
-		String open = Failure.in(this.runs)
-			.stream()
-			.filter((failure) -> !failure.isFixed(this.runs, this.excuses))
-			.map((failure) -> "- **%s** at %s: %s".formatted(failure.id(), failure.run().commit(),
-					this.excuses.containsKey(failure.id()) ? this.excuses.get(failure.id()).cause()
-							: "The cause isn't known yet."))
+		String open = this.runs.stream()
+			.flatMap((run) -> run.steps()
+				.stream()
+				.filter((step) -> !step.passed())
+				.map((step) -> "- **%s %s** at %s".formatted(run.suite(), step.name(), run.commit())))
 			.collect(Collectors.joining("\n"));
 		return open.isEmpty() ? "None." : open;
 	}

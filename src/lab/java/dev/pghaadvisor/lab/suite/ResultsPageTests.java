@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -12,6 +11,7 @@ import java.util.stream.Collectors;
 import dev.pghaadvisor.forecast.evidence.QueryWait;
 import dev.pghaadvisor.support.PublishedTable;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +20,7 @@ class ResultsPageTests {
 
 	private static final Run FAILED = run("aaaaaaaa", 1, false);
 
-	private static final String OPEN = "- **demo 2030-01-01T00:00:00Z 01-restore** at aaaaaaaa";
+	private static final String OPEN = "- **demo 01-restore** at aaaaaaaa";
 
 	@Test
 	void theBenchmarkPageShowsTheCostOfQuorumCommit() throws IOException {
@@ -89,7 +89,7 @@ class ResultsPageTests {
 	@Test
 	void thePageShowsTheRecords() throws IOException {
 		Path page = Path.of("src/lab/records/results.md");
-		String expected = new ResultsPage(Suite.all(), Run.recorded(), Failure.excuses()).markdown();
+		String expected = new ResultsPage(Suite.all(), Run.recorded()).markdown();
 		if (System.getProperty("goldens", "").equals("update")) {
 			Files.writeString(page, expected);
 		}
@@ -102,40 +102,45 @@ class ResultsPageTests {
 	}
 
 	@Test
-	void eachFailureHasItsOwnExcuse() throws IOException {
-		assertThat(Failure.excuses().keySet()).as("entries in " + Failure.EXCUSES)
-			.containsExactlyInAnyOrderElementsOf(Failure.in(Run.recorded()).stream().map(Failure::id).toList());
+	void theRecordsOnlyHaveCurrentResults() throws IOException {
+		List<String> current = Run.recorded().stream().map(JsonMapper.shared()::writeValueAsString).toList();
+		if (System.getProperty("goldens", "").equals("update")) {
+			Files.write(Run.RECORDS, current);
+		}
+		assertThat(Files.readAllLines(Run.RECORDS)).as("Drop replaced results with -Dgoldens=update")
+			.isEqualTo(current);
 	}
 
 	@Test
 	void aStepWithoutARunIsNotShownAsPassed() throws IOException {
-		assertThat(page(null, run("aaaaaaaa", 1, true))).contains("| 01-restore | passed at aaaaaaaa | gap: 1 s |",
+		assertThat(page(run("aaaaaaaa", 1, true))).contains("| 01-restore | passed at aaaaaaaa | gap: 1 s |",
 				"| 02-verify | not recorded |",
 				"- aaaaaaaa: 2030-01-01, for release 2030.1, took 2 min 5 s, patroni 4");
 	}
 
 	@Test
-	void aLaterPassDoesNotHideAFailure() throws IOException {
-		assertThat(page(null, FAILED, run("bbbbbbbb", 2, true))).contains(OPEN, "passed at bbbbbbbb")
+	void aPassOfTheSameCommitDoesNotHideAFailure() throws IOException {
+		assertThat(page(FAILED, run("aaaaaaaa", 2, true))).contains(OPEN, "passed at aaaaaaaa")
 			.doesNotContain("gap: 1 s");
 	}
 
 	@Test
 	void aFailureGoesOnceItsFixHasPassed() throws IOException {
-		assertThat(page("bbbbbbbb", run("cccccccc", 3, true), FAILED, run("aaaaaaaa", 2, true))).contains(OPEN);
-		assertThat(page("bbbbbbbb", FAILED, run("bbbbbbbb", 2, true))).doesNotContain(OPEN);
+		assertThat(page(run("cccccccc", 3, true), FAILED)).contains(OPEN);
+		assertThat(page(FAILED, run("bbbbbbbb", 2, false))).contains("01-restore** at bbbbbbbb");
+		assertThat(page(FAILED, run("bbbbbbbb", 2, true))).doesNotContain("01-restore**");
 	}
 
 	@Test
-	void anExcuseDoesNotCoverAnotherRun() throws IOException {
-		assertThat(page("bbbbbbbb", FAILED, run("bbbbbbbb", 2, false), run("cccccccc", 3, true)))
-			.contains("01-restore** at bbbbbbbb: The cause isn't known yet.");
+	void aPassOnlyReplacesThatOfTheSameSystem() {
+		Run last = run("bbbbbbbb", 2, true);
+		Run other = new Run("demo", "2030.1", "cccccccc", last.started(), 1L, List.of("Debian 12"), last.steps());
+		assertThat(Run.current(List.of(run("aaaaaaaa", 1, true), other, last))).containsExactly(other, last);
 	}
 
-	private static String page(String fixed, Run... runs) throws IOException {
+	private static String page(Run... runs) throws IOException {
 		return new ResultsPage(List.of(new Suite("demo", "Restores.", List.of("01-restore", "02-verify"))),
-				List.of(runs),
-				Map.of(new Failure(FAILED, "01-restore").id(), new Failure.Excuse("A full disk.", fixed)))
+				Run.current(List.of(runs)))
 			.markdown();
 	}
 

@@ -3,6 +3,7 @@ package dev.pghaadvisor.lab.suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param commit the commit that was tested
  * @param started the time in UTC
  * @param seconds the duration, which older runs lack
- * @param steps the steps that ran
+ * @param steps the steps that ran, and that no later run has replaced
  */
 record Run(String suite, String release, String commit, String started, @Nullable Long seconds, List<String> versions,
 		List<Step> steps) {
@@ -32,12 +33,48 @@ record Run(String suite, String release, String commit, String started, @Nullabl
 	record Step(String name, boolean passed, List<String> figures) {
 	}
 
-	/** Returns the recorded runs, oldest first. */
+	/** Returns the current results, oldest first. */
 	static List<Run> recorded() throws IOException {
-		return Files.readAllLines(RECORDS)
+		return current(Files.readAllLines(RECORDS)
 			.stream()
 			.map((line) -> JsonMapper.shared().readValue(line, Run.class))
-			.toList();
+			.toList());
+	}
+
+	/**
+	 * Keeps each step's last pass on each system, and the failures that are still open.
+	 */
+	static List<Run> current(List<Run> runs) {
+		List<Run> current = new ArrayList<>();
+		for (Run run : runs) {
+			current.replaceAll((earlier) -> earlier.without(run));
+			current.add(run);
+		}
+		current.removeIf((run) -> run.steps().isEmpty());
+		return current;
+	}
+
+	private Run without(Run later) {
+		return new Run(this.suite, this.release, this.commit, this.started, this.seconds, this.versions,
+				this.steps.stream().filter((step) -> !isReplaced(step, later)).toList());
+	}
+
+	private boolean isReplaced(Step step, Run later) {
+		if (!later.suite.equals(this.suite)) {
+			return false;
+		}
+		if (step.passed()) {
+			return later.system().equals(system()) && later.step(step.name()).filter(Step::passed).isPresent();
+		}
+		// Machines that don't boot fail the runner itself, which any later step
+		// disproves.
+		boolean runner = step.name().equals(SuiteIT.class.getSimpleName());
+		// A pass without a change is only luck.
+		return !later.commit.equals(this.commit) && (runner || later.step(step.name()).isPresent());
+	}
+
+	private List<String> system() {
+		return this.versions.stream().filter((version) -> version.matches("(Debian|Ubuntu) .*")).toList();
 	}
 
 	Optional<Step> step(String name) {

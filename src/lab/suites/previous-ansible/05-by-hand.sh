@@ -1,4 +1,4 @@
-# The commands of docs/hosts.md and docs/upgrade-older.md that no playbook runs.
+# The commands of docs/hosts.md and docs/upgrade.md that no playbook runs.
 limits() { on "$any" 'hactl show-config' | grep -E '^(maximum_lag_on_failover|primary_start_timeout):' | paste -sd' '; }
 within 60 says ': 1099511627776 .*: 0$' limits
 for host in $members; do on "$host" 'systemctl stop pg-ha-strict'; done

@@ -26,7 +26,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
-/** Follows docs/upgrade-older.md with a store in which an earlier release has crashed. */
+/** Follows docs/upgrade.md with a store in which an earlier release has crashed. */
 @Exhaustive
 @TimeLimited
 @Requires(Requirement.HOST_SHELL)
@@ -46,7 +46,7 @@ class OlderStoreIT {
 		OlderStore.crashIn(folder);
 		byte[] original = Files.readAllBytes(folder.resolve("data/advisor.mv.db"));
 		assertThatException().isThrownBy(() -> StoreOnly.run(option).close());
-		assertThat(output).contains("'Convert an older store' in docs/upgrade-older.md");
+		assertThat(output).contains("'Convert an older store' in docs/upgrade.md");
 
 		Path jar = Path.of(System.getProperty("advisor.jar"));
 		Files.copy(jar, folder.resolve(jar.getFileName()));

@@ -42,13 +42,10 @@ public final class OlderStore {
 			.orThrow();
 	}
 
-	/**
-	 * Returns the block of commands in docs/upgrade-older.md that begins with these
-	 * words.
-	 */
+	/** Returns the block of commands in docs/upgrade.md that begins with these words. */
 	public static String documented(String beginning) throws IOException {
 		return Pattern.compile("(?s)```sh\n(" + Pattern.quote(beginning) + ".*?)```")
-			.matcher(Files.readString(Path.of("docs/upgrade-older.md")))
+			.matcher(Files.readString(Path.of("docs/upgrade.md")))
 			.results()
 			.findFirst()
 			.orElseThrow()

@@ -28,14 +28,8 @@ class ManualController {
 
 	private static final List<Group> GROUPS = List.of(
 			new Group("decide", List.of("guide", "simple-or-full", "review", "limits", "forecast", "decisions")),
-			new Group("cluster",
-					List.of("operate", "change", "backups", "import", "sites", "hosts", "upgrade", "upgrade-older")),
+			new Group("cluster", List.of("operate", "change", "backups", "import", "sites", "hosts", "upgrade")),
 			new Group("advisor", List.of("reference", "run", "contributing")));
-
-	/**
-	 * The only raw HTML: line breaks, and anchors that keep links to a former heading.
-	 */
-	private static final Pattern ESCAPED_ANCHOR = Pattern.compile("&lt;a id=&quot;([a-z0-9-]+)&quot;&gt;&lt;/a&gt;");
 
 	/**
 	 * A link to a page that the jar has, from the manual or from the test lab's records.
@@ -51,8 +45,8 @@ class ManualController {
 	String page(@PathVariable String name, Model model) throws IOException {
 		String html = MarkdownPage.html(found(name).getContentAsString(StandardCharsets.UTF_8),
 				ManualController::relink);
-		model.addAttribute("prose",
-				ESCAPED_ANCHOR.matcher(html).replaceAll("<span id=\"$1\"></span>").replace("&lt;br&gt;", "<br>"));
+		// The only raw HTML is line breaks, in the tables of the test lab's records.
+		model.addAttribute("prose", html.replace("&lt;br&gt;", "<br>"));
 		Map<String, String> titles = new HashMap<>();
 		for (Group group : GROUPS) {
 			for (String page : group.pages()) {

@@ -3,12 +3,14 @@ package dev.pghaadvisor.web.files;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.text.Release;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 
@@ -72,18 +74,17 @@ class ManualPagesTests {
 	}
 
 	@Test
-	void aFormerHeadingKeepsItsAnchor() {
-		assertThat(this.mvc.get().uri("/manual/operate.md")).bodyText()
-			.contains("id=\"switchovers\"")
-			.doesNotContain("&lt;a id");
+	void noPageHasAnAnchorThatWouldShowAsText() throws IOException {
+		assertThat(pages()).allSatisfy((page) -> assertThat(page).content().doesNotContain("<a "));
 	}
 
 	@Test
-	void eachOlderReleasesStepsKeepTheirAnchorBesideALink() throws Exception {
-		String upgrade = served("upgrade.md");
-		assertThat(find("<h4 id=\"([^\"]*20\\d\\d[^\"]*)\"", served("upgrade-older.md"))).hasSizeGreaterThan(10)
-			.allSatisfy((id) -> assertThat(upgrade)
-				.contains("<span id=\"%s\"></span><a rel=\"nofollow\" href=\"upgrade-older.md#%s\"".formatted(id, id)));
+	void theChangelogStartsWithThisReleaseAndGoesBack() throws IOException {
+		List<String> releases = find("(?m)^## (20[\\d.]+)$", Files.readString(Path.of("docs/upgrade.md")));
+		assertThat(releases).startsWith(Release.NAME)
+			.endsWith("2026.12")
+			.map((release) -> Stream.of(release.split("[.]")).mapToInt(Integer::parseInt).toArray())
+			.isSortedAccordingTo((first, second) -> Arrays.compare(second, first));
 	}
 
 	@Test

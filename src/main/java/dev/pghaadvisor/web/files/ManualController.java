@@ -41,22 +41,26 @@ class ManualController {
 	record Group(String id, List<String> pages) {
 	}
 
+	@GetMapping({ "/manual", "/manual/" })
+	String start() {
+		return "redirect:/manual/guide.md";
+	}
+
 	@GetMapping("/manual/{name:[a-z-]+[.]md}")
 	String page(@PathVariable String name, Model model) throws IOException {
-		String html = MarkdownPage.html(found(name).getContentAsString(StandardCharsets.UTF_8),
-				ManualController::relink);
+		String html = MarkdownPage.html(text(name), ManualController::relink);
 		// The only raw HTML is line breaks, in the tables of the test lab's records.
 		model.addAttribute("prose", html.replace("&lt;br&gt;", "<br>"));
 		Map<String, String> titles = new HashMap<>();
 		for (Group group : GROUPS) {
 			for (String page : group.pages()) {
-				String text = found(page + ".md").getContentAsString(StandardCharsets.UTF_8);
-				titles.put(page, text.substring("# ".length(), text.indexOf('\n')).strip());
+				titles.put(page, title(page + ".md"));
 			}
 		}
 		model.addAttribute("groups", GROUPS);
 		model.addAttribute("titles", titles);
 		model.addAttribute("shown", name);
+		model.addAttribute("shownTitle", title(name));
 		return "manual";
 	}
 
@@ -65,6 +69,16 @@ class ManualController {
 		return ResponseEntity.ok()
 			.contentType(MediaTypeFactory.getMediaType(name).orElse(MediaType.APPLICATION_OCTET_STREAM))
 			.body(found("images/" + name));
+	}
+
+	private static String title(String name) throws IOException {
+		String text = text(name);
+		return text.substring("# ".length(), text.indexOf('\n')).strip();
+	}
+
+	/** A generated record can start with a comment for developers. */
+	private static String text(String name) throws IOException {
+		return found(name).getContentAsString(StandardCharsets.UTF_8).replaceFirst("\\A<!--.*-->\\s*", "");
 	}
 
 	private static Resource found(String name) {

@@ -74,6 +74,26 @@ class ManualPagesTests {
 	}
 
 	@Test
+	void theManualsOwnAddressLeadsToTheGuide() {
+		assertThat(this.mvc.get().uri("/manual")).hasRedirectedUrl("/manual/guide.md");
+		assertThat(this.mvc.get().uri("/manual/")).hasRedirectedUrl("/manual/guide.md");
+	}
+
+	@Test
+	void aTabIsNamedAfterItsPage() throws Exception {
+		assertThat(served("backups.md")).contains("<title>Backups · Manual · PG HA Advisor</title>");
+		assertThat(served("results.md")).contains("<title>Lab results · Manual · PG HA Advisor</title>");
+		assertThat(served("benchmark.md")).doesNotContain("BenchmarkIT writes");
+	}
+
+	@Test
+	void onlyTheGermanSiteSaysThatTheManualIsEnglish() throws Exception {
+		assertThat(this.mvc.get().uri("/manual/guide.md").header("Accept-Language", "de")).bodyText()
+			.contains("Das Handbuch gibt es nur auf Englisch.");
+		assertThat(served("guide.md")).doesNotContain("only available in English");
+	}
+
+	@Test
 	void noPageHasAnAnchorThatWouldShowAsText() throws IOException {
 		assertThat(pages()).allSatisfy((page) -> assertThat(page).content().doesNotContain("<a "));
 	}

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.evidence.DrillSummary;
 import dev.pghaadvisor.forecast.evidence.Evidence;
@@ -54,21 +53,15 @@ public record CurrentFigures(List<Cluster> clusters) {
 		Predicate<Evidence> usual = recordingOf(advisor, Map.of());
 		Map<Preset, Predicate<Evidence>> recorded = presets.stream()
 			.collect(Collectors.toMap(Function.identity(), (preset) -> recordingOf(advisor, preset.answers())));
-		List<Evidence> latest = Stream.concat(Stream.of(usual), recorded.values().stream())
-			.flatMap((matches) -> advisor.measurements()
-				.files()
-				.values()
-				.stream()
-				.filter(matches.and((one) -> one.asShipped() && !one.load().isEmpty()))
-				.max(Comparator.comparing((Evidence one) -> !advisor.withEarlierFiles(one))
-					.thenComparing(Evidence::recorded))
-				.stream())
-			.toList();
+		Predicate<Evidence> offered = recorded.values()
+			.stream()
+			.reduce(usual, Predicate::or)
+			.and((one) -> one.asShipped() && !one.load().isEmpty());
 		return new CurrentFigures(advisor.measurements()
 			.files()
 			.entrySet()
 			.stream()
-			.filter((file) -> !advisor.withEarlierFiles(file.getValue()) || latest.contains(file.getValue()))
+			.filter((file) -> !advisor.withEarlierFiles(file.getValue()) || offered.test(file.getValue()))
 			.map((file) -> new Cluster(EvidenceTable.of(file.getKey(), file.getValue()), file.getValue(),
 					usual.test(file.getValue()),
 					presets.stream()

@@ -115,8 +115,8 @@ final class DatedMeasurements {
 		Optional<Evidence> same = this.measurements.of(recorded, timers).map(Recording::evidence);
 		List<Message> sentences = same.map((evidence) -> sentences(evidence, shape.addOns())).orElse(List.of());
 		return new DesignForecast(cluster,
-				this.measurements.beside(forecasts, recorded, timers, this::withEarlierFiles),
-				sentences, same.map(Evidence::outages).orElse(Map.of()));
+				this.measurements.beside(forecasts, recorded, timers, this::withEarlierFiles), sentences,
+				same.map(Evidence::outages).orElse(Map.of()));
 	}
 
 	private List<Message> sentences(Evidence evidence, AddOns addOns) {

@@ -61,7 +61,7 @@ record PageText(String query, String html) {
 			.replaceAll("<[^>]+>", "");
 		return HtmlUtils.htmlUnescape(report)
 			.lines()
-			.map((line) -> line.replaceAll("\\h+", " ").strip())
+			.map((line) -> line.replace("\u2060", "").replaceAll("\\h+", " ").strip())
 			.filter((line) -> !line.isEmpty())
 			.toList();
 	}

@@ -15,6 +15,7 @@ import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.text.Message;
 
 /**
  * The request in a generated answers.yaml or a stored report, completed with what its
@@ -46,7 +47,7 @@ public record EarlierAnswers(Map<String, String> stated, Map<String, Object> inv
 	 * @param option the answer's id
 	 * @param answer the answer's text
 	 */
-	public record Unasked(String id, String question, String option, String answer) {
+	public record Unasked(String id, Message question, String option, Message answer) {
 	}
 
 	/** The first two releases' files don't record their layout. */
@@ -90,7 +91,8 @@ public record EarlierAnswers(Map<String, String> stated, Map<String, Object> inv
 		for (Question question : questionnaire.questions()) {
 			String before = (release == Released.FIRST) ? BEFORE.get(question.id()) : null;
 			if (before != null && question.accepts(before) && all.putIfAbsent(question.id(), before) == null) {
-				unasked.add(new Unasked(question.id(), question.text(), before, question.option(before).label()));
+				unasked.add(new Unasked(question.id(), question.wording(), before,
+						question.labelOf(question.option(before))));
 			}
 		}
 		return new EarlierAnswers(all, inventory, unasked);

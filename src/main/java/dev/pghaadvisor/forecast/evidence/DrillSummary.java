@@ -66,10 +66,6 @@ public record DrillSummary(Evidence.Drill drill) {
 		return Message.of("proof.seconds", range(Run::forecast));
 	}
 
-	public String outageRange() {
-		return outages().english();
-	}
-
 	/**
 	 * The median outage for the per-transaction client, which forecasts are based on.
 	 */

@@ -50,7 +50,7 @@ public record Marks(Set<String> typed, Set<String> examples) {
 	}
 
 	/** Hides the stand-ins that an error names. */
-	public Message errorWithGaps(Message error) {
+	public Message withGaps(Message error) {
 		return MessageArguments.replace(error, (one) -> (one instanceof Number) ? one : withGaps(one.toString()));
 	}
 

@@ -115,7 +115,7 @@ public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integ
 	}
 
 	/** The notice about a typed size that is invalid, or empty. */
-	public static Message sizeProblem(String typed) {
+	public static Message sizeError(String typed) {
 		List<Message> notices = new ArrayList<>();
 		size(typed, notices);
 		return Message.joined(" ", notices);

@@ -65,7 +65,7 @@ record HostFields(String name, Message legend, String site, List<FormField> main
 		String kind = (site.members().size() == 1 && !row.isBackup()) ? "server" : site.kind(row);
 		return new HostFields(site.name(index), Message.of("row." + site.prefix() + "." + kind, index + 1), place, main,
 				row.isBackup() ? null
-						: reader.field(prefix + StatedRoles.FIELD, Message.of("tabs.roles"), Message.NONE),
+						: reader.field(prefix + StatedRoles.FIELD, Message.of("field.host-roles"), Message.NONE),
 				row.roleIds(), more);
 	}
 

@@ -205,7 +205,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 
 	/** Returns whether a section has a value or an error. */
 	public boolean uses(String name) {
-		return group(name).stream().anyMatch((field) -> !(field.value() + field.error()).isEmpty());
+		return group(name).stream().anyMatch((field) -> !field.value().isEmpty() || !field.error().isEmpty());
 	}
 
 	/**

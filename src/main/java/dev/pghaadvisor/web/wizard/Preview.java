@@ -85,7 +85,7 @@ record Preview(InventoryForm form, StandIns standIns, FilePreview shown, List<St
 		return this.standIns.replaced()
 			.stream()
 			.map(StandIns.StandIn::problem)
-			.map((problem) -> problem.with(marks.errorWithGaps(problem.field().error())))
+			.map((problem) -> problem.with(marks.withGaps(problem.field().error())))
 			.toList();
 	}
 

@@ -157,7 +157,7 @@ class QuestionsController {
 		Resume resume = new Resume(ROUTE, link(draft.given(), step(typed), draft.assumptions()), draft);
 		this.page.fill(resume, Recommendation::withoutAlternatives, model);
 		model.addAttribute("assumedGb", draft.recommendation().advice().answers().get(DatabaseSize.CHOICE).gigabytes());
-		Message sizeError = GivenAnswers.sizeProblem(Objects.toString(typed.getFirst(StatedSize.FIELD), ""));
+		Message sizeError = GivenAnswers.sizeError(Objects.toString(typed.getFirst(StatedSize.FIELD), ""));
 		model.addAttribute("sizeError", sizeError);
 		model.addAttribute("replaced",
 				draft.given().replaced().stream().filter(Predicate.not(sizeError::equals)).toList());

@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.rules.RuleBook;
+
 /** The message keys that the source code and the templates name. */
 final class KeyUses {
 
@@ -21,13 +23,20 @@ final class KeyUses {
 
 	private static final Pattern CONSTANT = Pattern.compile("\\b[A-Z][A-Z0-9_]+\\b");
 
+	private static final Pattern ENUM = Pattern.compile("(?s)\\benum \\w+.*?(?:;\n|\\})");
+
 	private static final Pattern ID = Pattern.compile("\\b(?:id|section): \"?([\\w.-]+)");
 
-	private static final Pattern CALL = Pattern.compile("(?:Message\\s*\\.of|say)\\(\\s*\"([\\w.-]+)\"\\s*(?=[,)])");
+	private static final Pattern CALL = Pattern
+		.compile("(?:Message\\s*\\.of|(?<!\t)say)\\(\\s*\"([\\w.-]+)\"\\s*(?=[,)])");
 
-	private static final Pattern IN_TEMPLATE = Pattern.compile("#[{]([a-z][\\w.-]+)[(}]");
+	private static final Pattern IN_TEMPLATE = Pattern.compile("#[{](?!null)([a-z][\\w.-]+)[(}]");
 
 	private static final Pattern TOKEN = Pattern.compile("\"(?:\\\\.|[^\"\\\\])*\"|'(?:\\\\.|[^'\\\\])'|[(),]");
+
+	/** The prefixes that one file joins with the names from other files. */
+	private static final List<String> OPEN = List.of("check.", "fixed.", "home.claim.", "label.", "link.",
+			"parts.step-", "reason.", "row.hosts.", "row.sites.", "row.standby.", "rules.file.", "terminal.");
 
 	private final List<String> sources = Stream
 		.of("src/main/java", "src/main/jte", "src/main/resources/templates", "src/bundle/templates")
@@ -36,17 +45,27 @@ final class KeyUses {
 
 	private final List<Set<String>> literals = this.sources.stream().map((source) -> found(LITERAL, source)).toList();
 
-	/** What code appends to a prefix: the ids of enums, questions, options and rules. */
+	/**
+	 * What code appends to a prefix: suffixes, and the ids of enums, questions, options
+	 * and rules.
+	 */
 	private final Set<String> ids = new HashSet<>(Set.of(".", "-"));
+
+	private final Set<String> everywhere = new HashSet<>(Set.of("1", "2", "3"));
 
 	KeyUses() {
 		for (String source : this.sources) {
-			for (String constant : found(CONSTANT, source)) {
+			for (String constant : found(CONSTANT, String.join(" ", found(ENUM, source)))) {
 				this.ids.add(constant.toLowerCase(Locale.ROOT));
 				this.ids.add(constant.toLowerCase(Locale.ROOT).replace('_', '-'));
 			}
 		}
 		textsBelow("rules").forEach((rules) -> this.ids.addAll(found(ID, rules)));
+		textsBelow("src/main/resources/review")
+			.forEach((checks) -> this.everywhere.addAll(List.of(checks.split("[^\\w-]+"))));
+		this.literals.forEach(this.everywhere::addAll);
+		this.everywhere.stream().filter((word) -> word.startsWith(".")).forEach(this.ids::add);
+		RuleBook.bundled().rules().forEach((rule) -> this.everywhere.add(rule.file().replace(".yaml", "")));
 	}
 
 	/** A key that is written whole, and how many arguments it gets. */
@@ -67,7 +86,8 @@ final class KeyUses {
 
 	/** Whether one file has the key, or the parts that it is put together from. */
 	boolean names(String key) {
-		return this.literals.stream().anyMatch((words) -> words.contains(key))
+		return this.everywhere.contains(key)
+				|| OPEN.stream().anyMatch(key::startsWith) && isComposed(key, this.everywhere, true)
 				|| this.literals.stream().anyMatch((words) -> isComposed(key, words, true));
 	}
 

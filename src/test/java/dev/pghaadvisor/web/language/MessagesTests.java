@@ -53,11 +53,10 @@ class MessagesTests {
 	void everyKeyInTheSourceHasAMessageThatGetsItsArguments() throws IOException {
 		Map<String, String> messages = english();
 		assertThat(USES.inTemplates()).isNotEmpty().isSubsetOf(messages.keySet());
-		assertThat(USES.calls()).hasSizeGreaterThan(500).allSatisfy((call) -> {
-			assertThat(messages.get(call.key())).as(call.key()).isNotNull();
-			assertThat(arguments(messages.get(call.key()))).as(call.key())
-				.allMatch((place) -> Integer.parseInt(place) < call.arguments());
-		});
+		assertThat(USES.calls()).hasSizeGreaterThan(500)
+			.filteredOn((call) -> !messages.containsKey(call.key()) || arguments(messages.get(call.key())).stream()
+				.anyMatch((place) -> Integer.parseInt(place) >= call.arguments()))
+			.isEmpty();
 	}
 
 	@Test

@@ -21,6 +21,6 @@ rules:
   - id: extensions-are-preloaded
     only-with-playbooks: true
     when: { extensions: [preloaded] }
-    then: { set: { preload: "on" }, warn: { message: "Every database host needs the same version of each extension.", change: "List the libraries in the hosts form. Update extensions only with update.yml -e extensions=yes. Citus needs its own Patroni setup, which these files don't cover.", harm: note } }
+    then: { set: { preload: "on" }, warn: { message: "Every database host needs the same version of each extension.", change: "List the libraries in the hosts form. Update extensions only with `update.yml` -e extensions=yes. Citus needs its own Patroni setup, which these files don't cover.", harm: note } }
     because: Replicas load the same libraries as the leader, so Patroni keeps the library list in etcd. Changing the list triggers a rolling restart.
     sources: [postgresql-preload, patroni-dynamic]

@@ -3,7 +3,7 @@
 - id: cloud-balancer-is-not-proven
   only-with-playbooks: true
   when: { failover: [automatic], network: [aws, azure, gcp], drivers: [single-host, unknown] }
-  then: { warn: { message: "Not tested: the cloud load balancer. A wrong setting can keep applications from the new leader.", change: "Enter the values from the bundle's INSTALL.md, and test a switchover and a host failure before going live.", harm: serious } }
+  then: { warn: { message: "Not tested: the cloud load balancer. A wrong setting can keep applications from the new leader.", change: "Enter the values from the bundle's `INSTALL.md`, and test a switchover and a host failure before going live.", harm: serious } }
   because: We didn't have a cloud environment to test in. For the load balancer's health checks and session handling, we rely on the provider's documentation. The Evidence page shows results with a simulated AWS load balancer.
   sources: [aws-nlb, azure-probes, gcp-passthrough]
 - id: provider-balancer-is-not-proven
@@ -19,7 +19,7 @@
 - id: balancer-is-not-proven
   only-with-playbooks: true
   when: { failover: [automatic], network: [same-l2, routed, openstack], load-balancer: [existing], drivers: [single-host, unknown] }
-  then: { warn: { message: "Not tested: your own load balancer. A wrong setting can keep applications from the new leader.", change: "Enter the values from the bundle's INSTALL.md, and test a switchover and a host failure before going live.", harm: serious } }
+  then: { warn: { message: "Not tested: your own load balancer. A wrong setting can keep applications from the new leader.", change: "Enter the values from the bundle's `INSTALL.md`, and test a switchover and a host failure before going live.", harm: serious } }
   because: Load balancers differ in their health checks and in how they treat open sessions. We haven't tested any external load balancers.
   sources: [patroni-rest-api, judgement]
 - id: routed-five-hosts-share-no-address
@@ -135,7 +135,7 @@
 - id: two-sites-fail-over-by-decision
   only-with-playbooks: true
   when: { design: [simple, full], sites: [two], hosts: [two-and-witness, three, five, eight-or-more] }
-  then: { suggest: { message: "Two sites can't fail over to each other automatically.", change: "Without a witness at a third site, you switch to the standby cluster with promote.yml, as described in STANDBY.md.", fix: { sites: two-and-witness } } }
+  then: { suggest: { message: "Two sites can't fail over to each other automatically.", change: "Without a witness at a third site, you switch to the standby cluster with `promote.yml`, as described in `STANDBY.md`.", fix: { sites: two-and-witness } } }
   because: With one etcd for both sites, one site would have the majority. If that site stops responding, the other site can't tell a site failure from a broken link.
   sources: [patroni-multi-dc, etcd-faq]
 - id: sites-share-their-layer-2
@@ -175,7 +175,7 @@
   only-with-playbooks: true
   denies: rpo
   when: { failover: [automatic], rpo: [zero], replication: [by-need, sync, quorum], without-standby: [continue] }
-  then: { warn: { message: "If no replica is available, writes continue with a single copy.", change: "Monitor whether there is a synchronous replica (verify.yml checks this). If you'd rather stop writes when no replica is available, answer “Stop writing”.", harm: serious, fix: { without-standby: stop } } }
+  then: { warn: { message: "If no replica is available, writes continue with a single copy.", change: "Monitor whether there is a synchronous replica (`verify.yml` checks this). If you'd rather stop writes when no replica is available, answer “Stop writing”.", harm: serious, fix: { without-standby: stop } } }
   because: If the leader fails while it has no synchronous replica, no replica is promoted automatically. If the leader's disk is lost, so are the unreplicated writes. The same risk exists for a few seconds after each failover, until Patroni's next loop chooses a replica. A commit can also be missing on the replica if the client cancels the wait (query timeout, Ctrl-C). Setting synchronous_commit to off or local carries the same risk.
   sources: [patroni-replication]
 - id: new-leader-commits-alone
@@ -292,13 +292,13 @@
 - id: haproxy-can-wait-for-sla
   only-with-playbooks: true
   when: { design: [full], read-scaling: [none], availability: ["99.95"], criticality: [business, internal, lab], routing: [none, pooling], failover-errors: [retried, tolerated], network: [same-l2, openstack] }
-  then: { warn: { message: "You can also start simple and add HAProxy later.", change: "When you need it, give two hosts the role haproxy and run reshape.yml.", harm: note } }
+  then: { warn: { message: "You can also start simple and add HAProxy later.", change: "When you need it, give two hosts the role haproxy and run `reshape.yml`.", harm: note } }
   because: The move takes one switchover. The virtual IP stays, so connection strings keep working.
   sources: [judgement]
 - id: haproxy-can-wait-for-reads
   only-with-playbooks: true
   when: { design: [full], read-scaling: [planned], criticality: [business, internal, lab], routing: [none, pooling], failover-errors: [retried, tolerated], network: [same-l2, openstack] }
-  then: { warn: { message: "You can also start simple and add HAProxy later.", change: "When you need it, give two hosts the role haproxy and run reshape.yml.", harm: note } }
+  then: { warn: { message: "You can also start simple and add HAProxy later.", change: "When you need it, give two hosts the role haproxy and run `reshape.yml`.", harm: note } }
   because: The move takes one switchover. The virtual IP stays, so connection strings keep working.
   sources: [judgement]
 - id: reads-stop-with-the-only-replica
@@ -357,14 +357,14 @@
 - id: updates-wait-for-somebody
   only-with-playbooks: true
   when: { team: [none, generalist] }
-  then: { warn: { message: "Security updates for the cluster's packages aren't automatic.", change: "Make someone responsible for installing updates, one host at a time, as described in the bundle's UPGRADE.md." } }
+  then: { warn: { message: "Security updates for the cluster's packages aren't automatic.", change: "Make someone responsible for installing updates, one host at a time, as described in the bundle's `UPGRADE.md`." } }
   because: Updates restart the cluster's services, and a restart on the leader breaks every session. The bundle therefore excludes these packages from unattended upgrades (apt.conf.d/60pg-ha).
   sources: [judgement]
 - id: nobody-on-duty
   only-with-playbooks: true
   normal-in-a-lab: true
   when: { failover: [automatic], team: [none] }
-  then: { warn: { message: "No one is available to fix what the cluster can't repair itself.", change: "Put someone in charge of the cluster, and have them run failure drills (drill.yml).", harm: grave, fix: { team: generalist } } }
+  then: { warn: { message: "No one is available to fix what the cluster can't repair itself.", change: "Put someone in charge of the cluster, and have them run failure drills (`drill.yml`).", harm: grave, fix: { team: generalist } } }
   because: A full disk, a failed replica or a lost quorum requires manual intervention. Automatic failover only buys you time to fix the problem.
   sources: [judgement]
 # --- suggestions to consider first, shown next to the verdict ---
@@ -382,14 +382,14 @@
   repeats: rto
   only-with-playbooks: true
   when: { design: [simple], failover: [manual], hosts: [two], etcd: [none], sites: [one, two, two-and-witness, three], criticality: [revenue, mission-critical], rto: [60s, 45s, 30s] }
-  then: { suggest: { message: "Add a small witness as the third host.", change: "Any small machine on separate hardware will do. Then choose “Two plus witness”. Without a witness, someone has to run promote.yml after a failure.", fix: { hosts: two-and-witness } } }
+  then: { suggest: { message: "Add a small witness as the third host.", change: "Any small machine on separate hardware will do. Then choose “Two plus witness”. Without a witness, someone has to run `promote.yml` after a failure.", fix: { hosts: two-and-witness } } }
   because: Downtime costs you money, and a manual failover takes minutes or hours.
   sources: [etcd-faq, judgement]
 - id: two-servers-promote-manually
   repeats: rto
   only-with-playbooks: true
   when: { design: [simple], failover: [manual], hosts: [two], etcd: [none] }
-  then: { suggest: { message: "If the first server fails, you promote the second by hand.", change: "Make sure that the first server is off, then run promote.yml as described in STANDBY.md. The latest commits can be lost. For automatic failover later, plan a cluster with three hosts and import the data." } }
+  then: { suggest: { message: "If the first server fails, you promote the second by hand.", change: "Make sure that the first server is off, then run `promote.yml` as described in `STANDBY.md`. The latest commits can be lost. For automatic failover later, plan a cluster with three hosts and import the data." } }
   because: With only two servers, neither can tell a failed peer from a broken link, so a person has to decide when to fail over.
   sources: [postgresql-warm-standby]
 - id: one-server-has-no-failover
@@ -463,7 +463,7 @@
   repeats: sites
   only-with-playbooks: true
   when: { design: [simple, full], sites: [distant], hosts: [two-and-witness, three, five, eight-or-more] }
-  then: { suggest: { message: "Keep this cluster in one region, and run a standby cluster in another.", change: "The files include the standby cluster, which has its own etcd and replicates asynchronously. Once you know that the first region is down, run promote.yml as described in STANDBY.md." } }
+  then: { suggest: { message: "Keep this cluster in one region, and run a standby cluster in another.", change: "The files include the standby cluster, which has its own etcd and replicates asynchronously. Once you know that the first region is down, run `promote.yml` as described in `STANDBY.md`." } }
   because: Over long distances, every synchronous commit and etcd write waits for the round trip. A slow link would also cause needless failovers. To write in several regions, you need another product, such as pgEdge or YugabyteDB.
   sources: [patroni-multi-dc, etcd-faq]
 - id: two-sites-need-a-witness
@@ -475,6 +475,7 @@
 - id: kubernetes-has-operators
   when: { platform: [kubernetes] }
   then: { suggest: { message: "Use a PostgreSQL operator.", change: "Run three instances on different nodes, each with its own volume. The operator provides failover, backups and a service that always points to the leader." } }
+  lead: Use a PostgreSQL operator
   because: CloudNativePG and Zalando's Postgres Operator are the usual choices.
   sources: [cloudnativepg, zalando-operator]
 - id: strict-mode-needs-three-copies

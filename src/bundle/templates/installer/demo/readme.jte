@@ -1,7 +1,7 @@
 @import dev.pghaadvisor.forecast.outage.Scenario
 @param dev.pghaadvisor.bundle.Cluster cluster
 @param java.util.List<dev.pghaadvisor.text.Message> differences
-@param java.util.Map<Scenario, String> forecasts
+@param java.util.Map<Scenario, dev.pghaadvisor.text.Message> forecasts
 !{var tls = cluster.tls() ? "sslmode=verify-full&sslrootcert=ca.crt" : "";}
 # The ${cluster.plan().shape().design().id()} design on your laptop
 

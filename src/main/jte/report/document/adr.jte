@@ -19,7 +19,7 @@
 
 ## Decision
 
-- ${text(view.title())}${view.opening() == null ? "" : " (" + text(view.opening().machines()) + ")"}${view.facts().suggested() && view.opening() == null ? "" : "."} ${text(view.summary())}
+- ${text(view.title())}${view.opening() == null ? "" : " (" + text(view.opening().machines()) + ")"}. ${text(view.summary())}
 @for(var reason : record.decision())
 - ${text(reason)}
 @endfor

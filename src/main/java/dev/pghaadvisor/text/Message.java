@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Text that is put into the reader's language when it is shown. Its JSON is its English.
  *
- * @param key the key in {@link Messages}, or empty for a name or other text of the user's
+ * @param key the key in {@link Medium#messages()}, or empty for a name or other text of
+ * the user's
  * @param arguments names, numbers, other messages, {@link Joined} and {@link Decimal}
  * @param written the English if a rule file or the user wrote it, and otherwise null
  */
@@ -33,7 +34,8 @@ public record Message(String key, List<Object> arguments, @Nullable String writt
 
 	/** A sentence without arguments, or empty if the key doesn't exist. */
 	public static Optional<Message> find(String key) {
-		return Optional.ofNullable(Messages.SOURCE.getMessage(key, null, null, Locale.ENGLISH)).map((found) -> of(key));
+		return Optional.ofNullable(Medium.PAGE.messages().getMessage(key, null, null, Locale.ENGLISH))
+			.map((found) -> of(key));
 	}
 
 	/** Text from a rule file, with the key of its translation. */

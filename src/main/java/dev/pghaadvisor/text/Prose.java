@@ -16,7 +16,7 @@ public record Prose(String text, boolean marked) {
 	}
 
 	public static List<Prose> inMarkdown(Message sentence) {
-		return of(new Wording(Messages.MARKDOWN, Locale.ENGLISH, (written) -> false).of(sentence));
+		return of(new Wording(Medium.MARKDOWN, Locale.ENGLISH, (written) -> false).of(sentence));
 	}
 
 }

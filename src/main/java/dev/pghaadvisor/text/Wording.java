@@ -4,17 +4,15 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-import org.springframework.context.MessageSource;
-
 /**
  * Puts messages into one language.
  *
  * @param translated whether a rule file's text is the one that its key translates
  */
-public record Wording(MessageSource source, Locale locale, Predicate<Message> translated) {
+public record Wording(Medium medium, Locale locale, Predicate<Message> translated) {
 
 	/** English for the API, the command line and the generated files. */
-	static final Wording PLAIN = new Wording(Messages.PLAIN, Locale.ENGLISH, (written) -> false);
+	static final Wording PLAIN = new Wording(Medium.PLAIN, Locale.ENGLISH, (written) -> false);
 
 	/** Words a message or an argument. Any other value is printed as it is. */
 	public String of(Object value) {
@@ -27,7 +25,7 @@ public record Wording(MessageSource source, Locale locale, Predicate<Message> tr
 			return worded(message);
 		}
 		if (value instanceof Marked marked) {
-			return new Wording(Messages.MARKED, this.locale, this.translated).of(marked.sentence());
+			return new Wording(Medium.MARKED_PAGE, this.locale, this.translated).of(marked.sentence());
 		}
 		if (value instanceof Joined joined) {
 			return joined.parts().stream().map(this::of).collect(Collectors.joining(joined.separator()));
@@ -38,10 +36,10 @@ public record Wording(MessageSource source, Locale locale, Predicate<Message> tr
 	private String worded(Message message) {
 		String written = message.written();
 		if (written != null && !this.translated.test(message)) {
-			return written;
+			return message.key().isEmpty() ? written : this.medium.adapt(written);
 		}
 		Object[] arguments = message.arguments().stream().map(this::worded).toArray();
-		return this.source.getMessage(message.key(), arguments, this.locale);
+		return this.medium.messages().getMessage(message.key(), arguments, this.locale);
 	}
 
 }

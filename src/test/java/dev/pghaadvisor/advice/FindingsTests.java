@@ -15,8 +15,8 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleFileException;
+import dev.pghaadvisor.text.Medium;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 import dev.pghaadvisor.text.Wording;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,9 +77,9 @@ class FindingsTests {
 			.filter((one) -> evaluation.notices().contains(one) || one.effect() instanceof Effect.Miss)).isNotEmpty()
 			.flatExtracting((one) -> List.of(one.message(), one.change(), one.because()))
 			.filteredOn((sentence) -> !sentence.equals(Message.NONE))
-			.allSatisfy((
-					sentence) -> assertThat(new Wording(Messages.SOURCE, Locale.GERMAN, (written) -> true).of(sentence))
-						.isNotEqualTo(sentence.english()));
+			.allSatisfy((sentence) -> assertThat(
+					new Wording(Medium.PAGE, Locale.GERMAN, (written) -> !written.key().isEmpty()).of(sentence))
+				.isNotEqualTo(sentence.english()));
 	}
 
 	@Test

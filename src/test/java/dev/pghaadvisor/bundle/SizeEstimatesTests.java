@@ -23,7 +23,7 @@ class SizeEstimatesTests {
 
 	@Test
 	void onlyACloneOfTheLeaderIsCalledThrottled() {
-		assertThat(LARGE.recommendation().warnings().toString()).contains(said("rebuild.from-backups-h", ANY, "6.7"))
+		assertThat(LARGE.recommendation().warnings().toString()).contains(said("rebuild.from-backups", ANY, "6.7 h"))
 			.doesNotContain("throttled");
 		assertThat(LARGE.asScriptZip().recommendation().warnings().toString()).contains("13.9 hours", "throttled");
 	}

@@ -18,7 +18,7 @@ class ReportTextTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			sites=two-and-witness | {row.machines.site-pairs} |
-			sites=two-and-witness | {offer.smaller.replication.sync:4:6} | {row.replication.for-need}
+			sites=two-and-witness | {offer.smaller.replication.sync:4:6} | {row.replication.for-limit}
 			host-failures=two | {row.machines.spare} |
 			criticality=business | {recovery.restore} | Either
 			criticality=business | You can lose committed transactions | your target is

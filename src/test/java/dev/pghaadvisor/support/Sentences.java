@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.text.Medium;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 
 /** Lets a test name a sentence by its key and arguments, so that it can be reworded. */
 public final class Sentences {
@@ -34,7 +34,7 @@ public final class Sentences {
 	 * between them that has most of the given ones, or else the longest.
 	 */
 	public static String said(String key, Object... given) {
-		String pattern = Messages.PLAIN.getMessage(key, null, Locale.ENGLISH);
+		String pattern = Medium.PLAIN.messages().getMessage(key, null, Locale.ENGLISH);
 		if (!pattern.contains("{")) {
 			return pattern;
 		}

@@ -37,7 +37,10 @@ class OneReportTests {
 		for (String page : List.of(step, get(link), get(link + "/report.html"))) {
 			assertThat(all("<h2[^>]*>([^<]*)", page)).isEqualTo(headings);
 			assertThat(page).contains("<title>" + verdict);
-			assertThat(page.substring(page.indexOf("<main"))).doesNotContainPattern("\\d (s|min|h|GB|cores)\\b");
+			// The risks come from rule files, which have ordinary spaces.
+			assertThat(page.substring(page.indexOf("<main"))
+				.replaceAll("(?s)<div class=\"risks\">.*?</details>\\s*</div>", ""))
+				.doesNotContainPattern("\\d (s|min|h|GB|cores)\\b");
 			assertThat(all("<table([^>]*)>", page)).isNotEmpty().allMatch((table) -> table.contains("sheet"));
 		}
 		assertThat(all("property=\"og:\\w+\" content=\"([^\"]*)", step)).hasSize(2)

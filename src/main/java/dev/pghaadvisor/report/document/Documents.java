@@ -9,8 +9,8 @@ import java.util.Map;
 
 import dev.pghaadvisor.report.view.ClusterChange;
 import dev.pghaadvisor.report.view.ReportView;
+import dev.pghaadvisor.text.Medium;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 import dev.pghaadvisor.text.TextConversion;
 import dev.pghaadvisor.text.Wording;
 import org.thymeleaf.context.Context;
@@ -42,8 +42,8 @@ public final class Documents {
 		templates.setSuffix(".html");
 		templates.setCharacterEncoding(StandardCharsets.UTF_8.name());
 		this.pages.setTemplateResolver(templates);
-		this.pages.setTemplateEngineMessageSource(Messages.SOURCE);
-		Wording english = new Wording(Messages.SOURCE, Locale.ENGLISH, (written) -> false);
+		this.pages.setTemplateEngineMessageSource(Medium.PAGE.messages());
+		Wording english = new Wording(Medium.PAGE, Locale.ENGLISH, (written) -> false);
 		new TextConversion((value, context) -> english.of(value)).addTo(this.pages);
 	}
 

@@ -4,9 +4,11 @@ import java.util.List;
 
 import dev.pghaadvisor.report.view.ClusterChange;
 import dev.pghaadvisor.text.Message;
+import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** A change to a running cluster as JSON. */
+@Schema(name = "ClusterChange")
 record DiffDocument(Sentence headline, List<Value> inputs, List<Value> settings, String postgresql, int switchovers,
 		List<Sentence> actions, List<Sentence> clients, List<Sentence> verdicts, List<Sentence> warnings,
 		List<Sentence> refusals, List<Sentence> byHand, List<String> commands, String diff) {
@@ -23,6 +25,7 @@ record DiffDocument(Sentence headline, List<Value> inputs, List<Value> settings,
 		return messages.stream().map(Sentence::of).toList();
 	}
 
+	@Schema(name = "ChangedValue")
 	record Value(String name, String then, String now, Sentence effect, ClusterChange.@Nullable FormWords words,
 			@Nullable Sentence sentence) {
 
@@ -35,6 +38,7 @@ record DiffDocument(Sentence headline, List<Value> inputs, List<Value> settings,
 	}
 
 	/** A script can tell sentences apart by their keys. */
+	@Schema(name = "Message")
 	record Sentence(String key, List<Object> arguments, String english) {
 
 		static Sentence of(Message message) {

@@ -1,6 +1,6 @@
 /** Shows both designs and the presets, and loads the answers from an earlier bundle. */
-@ApplicationModule(allowedDependencies = { "plan", "yaml", "questionnaire", "rules", "forecast", "advice", "request",
-		"report", "web.server", "web.input", "web.wizard" })
+@ApplicationModule(allowedDependencies = { "text", "plan", "yaml", "questionnaire", "rules", "forecast", "advice",
+		"request", "report", "web.server", "web.input", "web.wizard" })
 @NullMarked
 package dev.pghaadvisor.web.landing;
 

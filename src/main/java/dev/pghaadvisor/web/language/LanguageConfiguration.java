@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.report.document.SharedPages;
-import dev.pghaadvisor.text.Messages;
+import dev.pghaadvisor.text.Medium;
 import dev.pghaadvisor.text.TextConversion;
 import dev.pghaadvisor.web.server.WebProperties;
 import jakarta.servlet.http.HttpServletRequest;
@@ -35,7 +35,7 @@ class LanguageConfiguration implements WebMvcConfigurer {
 
 	@Bean
 	MessageSource messageSource() {
-		return Messages.SOURCE;
+		return Medium.PAGE.messages();
 	}
 
 	@Bean

@@ -3,6 +3,7 @@ package dev.pghaadvisor.web.language;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.questionnaire.Question;
@@ -31,7 +32,7 @@ final class RuleTexts {
 		return all.stream()
 			.filter((text) -> !text.key().isEmpty())
 			.distinct()
-			.collect(Collectors.toMap(Message::key, Message::english));
+			.collect(Collectors.toMap(Message::key, (text) -> Objects.requireNonNull(text.written())));
 	}
 
 	private static List<Message> texts(Question question) {

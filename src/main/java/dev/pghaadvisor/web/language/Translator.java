@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Objects;
 
 import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.text.Medium;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.text.Messages;
 import dev.pghaadvisor.text.Wording;
 
 /** Puts a page's values into the reader's language. */
@@ -17,12 +17,12 @@ final class Translator {
 
 	String render(Object value, Locale locale) {
 		boolean english = Language.of(locale.getLanguage()).orElse(Language.ENGLISH) == Language.ENGLISH;
-		return new Wording(Messages.SOURCE, locale, (text) -> !english && isShipped(text)).of(value);
+		return new Wording(Medium.PAGE, locale, (text) -> !english && isShipped(text)).of(value);
 	}
 
 	private boolean isShipped(Message text) {
 		String english = this.shipped.containsKey(text.key()) ? this.shipped.get(text.key())
-				: Messages.PLAIN.getMessage(text.key(), null, null, Locale.ENGLISH);
+				: Medium.PLAIN.messages().getMessage(text.key(), null, null, Locale.ENGLISH);
 		return Objects.equals(text.written(), english);
 	}
 

@@ -29,7 +29,7 @@ class BriefTests {
 	@Test
 	void explainsOnlyProgramsThatTheClusterRuns() {
 		assertThat(brief(Map.of("network", "aws")).programs()).extracting(Message::key)
-			.containsExactly("term.patroni", "term.etcd", "term.pgbackrest", "term.wal");
+			.containsExactly("term.patroni", "term.etcd", "term.wal");
 	}
 
 	@Test

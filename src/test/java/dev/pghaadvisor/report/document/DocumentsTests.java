@@ -83,7 +83,7 @@ class DocumentsTests {
 		ReportView plain = WRITER
 			.view(Recommendations.ADVISOR.consult(Map.of("encryption", "plain", "backups", "own"), Map.of()));
 		assertThat(plain.warnings().get(0).headline().english()).contains("isn't encrypted");
-		assertThat(WRITER.view(Recommendations.simple()).warnings()).extracting("message")
+		assertThat(WRITER.view(Recommendations.simple()).warnings()).extracting(ReportView.Notice::headline)
 			.noneMatch((message) -> message.toString().contains("encrypt"));
 	}
 

@@ -37,9 +37,10 @@ class EvidencePageTests {
 		void showsEveryRecordingWithWhatBroke() {
 			assertThat(this.mvc.get().uri("/evidence")).hasStatusOk()
 				.bodyText()
-				.contains("simple-3 on Debian 13, ttl 20 s, synchronous", "full-8 on Debian 12, ttl 30 s, asynchronous",
-						"PostgreSQL 17.11-0+deb13u1", "1 of 3 runs failed:", "The address was on two hosts for 0.8 s.",
-						"transaction 21.7 s (21.1–22.2)", "earlier version of these files")
+				.contains("simple-3 on Debian 13, ttl 20\u00a0s, synchronous",
+						"full-8 on Debian 12, ttl 30\u00a0s, asynchronous", "PostgreSQL 17.11-0+deb13u1",
+						"1 of 3 runs failed:", "The address was on two hosts for 0.8 s.",
+						"transaction 21.7\u00a0s (21.1–\u206022.2)", "earlier version of these files")
 				.doesNotContain("Nothing has been recorded");
 		}
 

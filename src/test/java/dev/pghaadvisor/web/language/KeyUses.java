@@ -36,7 +36,8 @@ final class KeyUses {
 
 	/** The prefixes that one file joins with the names from other files. */
 	private static final List<String> OPEN = List.of("check.", "fixed.", "home.claim.", "label.", "link.",
-			"parts.step-", "reason.", "row.hosts.", "row.sites.", "row.standby.", "rules.file.", "terminal.");
+			"manual.group.", "parts.step-", "reason.", "row.hosts.", "row.sites.", "row.standby.", "rules.file.",
+			"terminal.");
 
 	private final List<String> sources = Stream
 		.of("src/main/java", "src/main/jte", "src/main/resources/templates", "src/bundle/templates")

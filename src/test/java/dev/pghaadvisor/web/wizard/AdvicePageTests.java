@@ -204,7 +204,7 @@ class AdvicePageTests {
 	@Test
 	void aRecordingReplacesTheUsualTime() {
 		assertThat(this.mvc.get().uri("/advice")).bodyText()
-			.containsPattern("You switch over</th><td>\\d+–\\d+\\hs [(]measured[)]</td><td>\\d+\\hs</td>");
+			.containsPattern("You switch over</th><td>\\d+(?:–\u2060\\d+)?\\hs [(]measured[)]</td><td>\\d+\\hs</td>");
 		assertThat(this.mvc.get().uri("/advice/details")).bodyText()
 			.doesNotContainPattern("(?i)pgBackRest [^<]*</li>(<li>[^<]*</li>)*<li>These runs had no pooler, backups");
 	}

@@ -42,7 +42,7 @@ class ReportTextTests {
 			sites=three | {recovery.if.leaders-site} | {recovery.if.site}
 			sites=three | {limit.distance} | hypervisor
 			sites=two-and-witness | {limit.distance.databases} | hypervisor
-			platform=rhel-9 | {tile.needs-monitoring} | Consequence
+			platform=rhel-9 | {tile.leaves-out} | Consequence
 			platform=ubuntu-24 | {platform.not-tried.project} | PGDG
 			sites=three | {row.entry.one-subnet} |
 			sites=three | {order.site:site2} |

@@ -162,6 +162,25 @@ class PagesIT extends BrowserTest {
 	}
 
 	@Test
+	void germanTablesAndDrawingsFitAPhone() {
+		Page page = open(phone().setLocale("de"));
+		page.navigate("/advice/details?sites=two");
+		assertThat(page.locator(".wide").count()).isGreaterThan(4);
+		assertThat((List<?>) page.locator(".wide")
+			.evaluateAll("(all) => all.filter((e) => e.scrollWidth > e.clientWidth).map((e) => e.ariaLabel)"))
+			.isEmpty();
+		for (String answers : List.of("", "reporting=replica", "host-failures=two")) {
+			page.navigate("/advice?" + answers);
+			assertThat((List<?>) page.locator(".nodes b")
+				.evaluateAll(
+						"(all) => all.map((e) => Math.round(e.offsetHeight / parseFloat(getComputedStyle(e).lineHeight)))"))
+				.as(answers)
+				.isNotEmpty()
+				.allMatch(Integer.valueOf(1)::equals);
+		}
+	}
+
+	@Test
 	void axeDetectsLowContrastThatOnlyOccursInDarkMode() {
 		Page page = open(still(desktop()));
 		page.navigate("/");

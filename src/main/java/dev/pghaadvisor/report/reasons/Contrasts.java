@@ -52,10 +52,6 @@ public final class Contrasts {
 		if (cluster.shape().addOns().pooled()) {
 			rows.put(Message.of("contrast.switchover"), (one) -> text(one.shape().holdsClients() ? "held" : "dropped"));
 		}
-		else {
-			// A pooler hides the clients' addresses in both designs.
-			rows.put(text("address"), (one) -> text("address." + path(one.shape())));
-		}
 		rows.put(text("operate"), (one) -> operate(one.shape(), other));
 		return rows.entrySet()
 			.stream()
@@ -68,10 +64,6 @@ public final class Contrasts {
 		return Stream
 			.concat(Stream.ofNullable(recommendation.assessment()), recommendation.explanation().otherDesign().stream())
 			.toList();
-	}
-
-	private static String path(Shape shape) {
-		return (shape.design() == Design.FULL) ? "full" : shape.entry().balanced() ? "balancer" : "direct";
 	}
 
 	private static Message text(String key, Object... arguments) {

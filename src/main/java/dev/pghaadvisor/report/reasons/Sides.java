@@ -39,6 +39,17 @@ public final class Sides {
 		return recommendation.explanation().designForecasts().stream().map(Sides::side).toList();
 	}
 
+	public static List<Message> titles(Recommendation recommendation) {
+		return Contrasts.designs(recommendation).stream().map(Sides::title).toList();
+	}
+
+	private static Message title(Assessment cluster) {
+		if (cluster.shape().single()) {
+			return Message.of(OtherSite.of(cluster.plan()).isPresent() ? "side.two-servers" : "title.one-server");
+		}
+		return Message.of(title(cluster.shape().design(), cluster.shape().entry()));
+	}
+
 	static ReportView.Side side(DesignForecast forecast) {
 		Assessment cluster = forecast.assessment();
 		Shape shape = cluster.shape();
@@ -48,8 +59,8 @@ public final class Sides {
 		}
 		Design design = shape.design();
 		SurvivalClaims claims = new SurvivalClaims(cluster.survival());
-		return new ReportView.Side(design.id(), Message.of(title(design, shape.entry())),
-				design == cluster.plan().shape().design(), shape.nodes().hosts(), parts(shape.nodes(), shape.entry()),
+		return new ReportView.Side(design.id(), title(cluster), design == cluster.plan().shape().design(),
+				shape.nodes().hosts(), parts(shape.nodes(), shape.entry()),
 				Message.of(entryPoint(design, shape.entry())), claims.survives(), claims.doesNotSurvive(),
 				texts(gains(cluster)), outages, forecast.measured(), whose(forecast));
 	}

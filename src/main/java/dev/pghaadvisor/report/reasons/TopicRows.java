@@ -42,6 +42,8 @@ public final class TopicRows {
 
 	private final Arguments arguments;
 
+	private final Optional<Finding> deciding;
+
 	private final DecisionEffects effects;
 
 	private TopicRows(Recommendation recommendation, ClusterPlan plan) {
@@ -49,6 +51,7 @@ public final class TopicRows {
 		this.plan = plan;
 		this.answers = plan.advice().answers();
 		this.arguments = new Arguments(plan.advice());
+		this.deciding = this.arguments.deciding();
 		this.effects = new DecisionEffects(recommendation, plan);
 	}
 
@@ -66,7 +69,7 @@ public final class TopicRows {
 	}
 
 	private Topic row(Section topic) {
-		Optional<Finding> deciding = this.arguments.deciding().filter((one) -> this.arguments.topic(one) == topic);
+		Optional<Finding> deciding = this.deciding.filter((one) -> this.arguments.topic(one) == topic);
 		List<Message> follows = new ArrayList<>();
 		deciding.map(this::reason).ifPresent(follows::add);
 		this.effects.lines()
@@ -134,8 +137,7 @@ public final class TopicRows {
 				|| (!usual && this.answers.isAsked(question) && question.equals(HostsAvailable.CHOICE.id()))) {
 			return true;
 		}
-		return this.arguments.deciding()
-			.stream()
+		return this.deciding.stream()
 			.flatMap((finding) -> finding.answers().keySet().stream().limit(usual ? 1 : Long.MAX_VALUE))
 			.anyMatch(question::equals);
 	}

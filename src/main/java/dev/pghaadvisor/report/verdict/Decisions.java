@@ -60,7 +60,7 @@ public final class Decisions {
 		boolean asGood = !misses && recommendation.explanation().isAsGood(design);
 		List<Integer> machines = Contrasts.machines(recommendation);
 		Message saves = (machines.get(1) < machines.get(0))
-				? Message.of("offer.saves-machines", machines.get(1), machines.get(0)) : Message.NONE;
+				? Message.of("trade.machines", machines.get(1), machines.get(0)) : Message.NONE;
 		return new Decision.OtherDesign(Message.of("decision.take-" + design.id()), ReportView.query(query),
 				asGood ? Message.of("decision.as-good") : null, recommendation.explanation().costsOf(design),
 				recommendation.explanation()

@@ -42,13 +42,12 @@ public final class Steps {
 		if (!plan.shape().platform().installed()) {
 			return List.of(machines(plan),
 					Message.of(plan.inventory().isExample() ? "step.by-hand" : "step.follow-readme"),
-					Message.of(plan.shape().addOns().backedUp() ? "step.test-by-hand"
-							: single ? "step.server-backups" : "step.backups-by-hand"),
+					Message.of(plan.shape().addOns().backedUp() ? "step.test-by-hand" : "step.backups"),
 					Message.of(single ? "step.reboot" : "step.test-failover"));
 		}
 		boolean own = "own".equals(plan.advice().answers().options().get("backups"));
 		String backups = plan.shape().addOns().backedUp() ? "step.test-restore"
-				: single ? "step.server-backups" : own ? "step.own-backups" : "step.backups";
+				: (own && !single) ? "step.own-backups" : "step.backups";
 		boolean keeps = KeptServer.of(plan).isPresent();
 		Message unpack = Message.of(keeps ? "step.prepare-interim" : "step.unpack");
 		List<Message> steps = new ArrayList<>(List.of(machines(plan),

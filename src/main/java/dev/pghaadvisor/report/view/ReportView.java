@@ -3,12 +3,14 @@ package dev.pghaadvisor.report.view;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.pghaadvisor.bundle.ClientSettings;
 import dev.pghaadvisor.plan.inventory.Inventory;
-import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
@@ -36,15 +38,10 @@ import org.jspecify.annotations.Nullable;
  * @param warnings risks that remain, most serious first
  * @param blockers the reasons that no design is suitable. Empty unless the advice is
  * blocked
- * @param sides both designs for these answers, with the recommended design first
- * @param sizes all suitable sizes, smallest first
- * @param rebuild time to rebuild a failed host. Empty if the advice is blocked
+ * @param designs the titles of both designs, with the recommended one first
+ * @param single whether the cluster is one server without failover
  * @param machines the required hosts
- * @param ports the connections that the firewall must allow
- * @param settings the chosen settings, each with its reason
  * @param availability the yearly downtime budget
- * @param steps the next steps in English, for the Markdown report
- * @param missing the reason why no bundle is available, or empty if there is a bundle
  * @param rulesVersion hash of the rule files
  * @param generatorVersion the advisor's version
  * @param alternatives options to consider before building the cluster
@@ -52,8 +49,6 @@ import org.jspecify.annotations.Nullable;
  * @param facts values that the pages need apart from their sentences
  * @param decision the requirements' verdicts and what to order
  * @param clusterChange what the files do to a running cluster, or null for a new one
- * @param replay the recorded power loss in both designs, or null without failover
- * @param clientSettings how applications connect, or null without a cluster
  * @param opening the verdict, or null without a cluster
  * @param designReasons what follows from each topic, or null without a cluster
  * @param drawing the layers, or null without a cluster
@@ -61,12 +56,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record ReportView(@Nullable String design, Message headline, Message summary, Message why, Message advised,
 		List<Tile> tiles, String cluster, CoverPage sheet, List<GivenAnswer> answers, List<Reason> reasons,
-		List<Change> changes, List<Notice> warnings, List<Notice> blockers, List<Side> sides, List<Size> sizes,
-		Message rebuild, List<Machine> machines, List<Port> ports, List<Chosen> settings, @Nullable Budget availability,
-		String rulesVersion, String generatorVersion, Alternatives alternatives, List<Contrast> comparison, Facts facts,
-		Decision decision, @Nullable ClusterChange clusterChange, @Nullable Replay replay,
-		@Nullable ClientSettings clientSettings, @Nullable Opening opening, @Nullable DesignReasons designReasons,
-		@Nullable Drawing drawing, @Nullable Recovery recovery) {
+		List<Change> changes, List<Notice> warnings, List<Notice> blockers, List<Message> designs, boolean single,
+		List<Machine> machines, @Nullable Budget availability, String rulesVersion, String generatorVersion,
+		Alternatives alternatives, List<Contrast> comparison, Facts facts, Decision decision,
+		@Nullable ClusterChange clusterChange, @Nullable Opening opening, @Nullable DesignReasons designReasons,
+		@Nullable Drawing drawing, @Nullable Recovery recovery, @JsonIgnore Supplier<Details> details) {
 
 	public ReportView {
 		tiles = List.copyOf(tiles);
@@ -75,11 +69,8 @@ public record ReportView(@Nullable String design, Message headline, Message summ
 		changes = List.copyOf(changes);
 		warnings = List.copyOf(warnings);
 		blockers = List.copyOf(blockers);
-		sides = List.copyOf(sides);
-		sizes = List.copyOf(sizes);
+		designs = List.copyOf(designs);
 		machines = List.copyOf(machines);
-		ports = List.copyOf(ports);
-		settings = List.copyOf(settings);
 		comparison = List.copyOf(comparison);
 	}
 
@@ -92,17 +83,42 @@ public record ReportView(@Nullable String design, Message headline, Message summ
 	}
 
 	public List<Side> ownSide() {
-		return this.sides.stream().limit(1).toList();
+		return sides().stream().limit(1).toList();
 	}
 
-	public List<Message> designs() {
-		return this.sides.stream().map(Side::title).toList();
+	@JsonProperty
+	public List<Side> sides() {
+		return this.details.get().sides();
 	}
 
-	public boolean single() {
-		return this.settings.stream()
-			.anyMatch((setting) -> setting.name().equals(Footprint.CHOICE.id())
-					&& setting.value().equals(Footprint.SIMPLE_1.id()));
+	@JsonProperty
+	public List<Size> sizes() {
+		return this.details.get().sizes();
+	}
+
+	@JsonProperty
+	public Message rebuild() {
+		return this.details.get().rebuild();
+	}
+
+	@JsonProperty
+	public List<Port> ports() {
+		return this.details.get().ports();
+	}
+
+	@JsonProperty
+	public List<Chosen> settings() {
+		return this.details.get().settings();
+	}
+
+	@JsonProperty
+	public @Nullable Replay replay() {
+		return this.details.get().replay();
+	}
+
+	@JsonProperty
+	public @Nullable ClientSettings clientSettings() {
+		return this.details.get().clientSettings();
 	}
 
 	/**
@@ -137,12 +153,16 @@ public record ReportView(@Nullable String design, Message headline, Message summ
 		return (opening != null) ? opening.title() : headline();
 	}
 
+	/** What the first page leaves out. It is only calculated when it is shown. */
+	public record Details(List<Side> sides, List<Size> sizes, Message rebuild, List<Port> ports, List<Chosen> settings,
+			@Nullable Replay replay, @Nullable ClientSettings clientSettings) {
+	}
+
 	/**
 	 * Values that the pages need apart from their sentences.
 	 *
 	 * @param vip the virtual IP, or empty if there is none
 	 * @param hardware the size of a database host, if the report has one
-	 * @param steps the next steps
 	 * @param suggested whether the headline is the first of the alternatives
 	 * @param topTiles how many tiles stand beside the verdict
 	 * @param carried the inventory fields that links keep

@@ -134,22 +134,23 @@ class DocumentsTests {
 		ReportView.Notice notice = new ReportView.Notice("rule", text, text, text, List.of(), true, "grave",
 				new ReportView.Fix(text, HOSTILE, List.of(text)), "risk", null, false);
 		ReportView.Machine machine = new ReportView.Machine(HOSTILE, HOSTILE, List.of(HOSTILE), HOSTILE);
+		ReportView.Details details = new ReportView.Details(view.sides(), view.sizes(), view.rebuild(), view.ports(),
+				view.settings(), view.replay(), new ClientSettings(List.of(text), List.of(text),
+						List.of(new ClientSettings.Driver(HOSTILE, text, HOSTILE, text))));
 		return new ReportView(view.design(), text, text, text, text,
 				List.of(new ReportView.Tile(HOSTILE, text, text, text, false)), HOSTILE,
 				new CoverPage(HOSTILE, HOSTILE, HOSTILE, HOSTILE), view.answers(), view.reasons(), view.changes(),
-				List.of(notice), List.of(notice), view.sides(), view.sizes(), view.rebuild(), List.of(machine),
-				view.ports(), view.settings(), view.availability(), view.rulesVersion(), view.generatorVersion(),
-				new Alternatives(List.of()), List.of(new ReportView.Contrast(text, List.of(text, text))),
+				List.of(notice), List.of(notice), view.designs(), false, List.of(machine), view.availability(),
+				view.rulesVersion(), view.generatorVersion(), new Alternatives(List.of()),
+				List.of(new ReportView.Contrast(text, List.of(text, text))),
 				new ReportView.Facts(HOSTILE, List.of(text), List.of(text), false, 3, Map.of()),
 				new Decision(
 						List.of(new Decision.Verdict(HOSTILE, text, "missed", text, null, notice.fix(),
 								new Said(text, true))),
-						view.decision().order(), List.of(text), null, List.of(text), List.of(text), null,
-						List.of(text)),
-				null, view.replay(),
-				new ClientSettings(List.of(text), List.of(text),
-						List.of(new ClientSettings.Driver(HOSTILE, text, HOSTILE, text))),
-				new Opening(text, List.of(text), text, text, text, text),
+						view.decision().order(), List.of(text), null, List.of(text), List
+							.of(text),
+						null, List.of(text)),
+				null, new Opening(text, List.of(text), text, text, text, text),
 				new DesignReasons(List
 					.of(new DesignReasons.Topic(HOSTILE, text, List.of(new Said(text, true)), List.of(text), true,
 							List.of(new DesignReasons.OtherCluster(new Remedy(text, Map.of(), List.of(text)),
@@ -157,7 +158,8 @@ class DocumentsTests {
 						HOSTILE),
 				new Drawing(List.of(machine), text, true, text),
 				new Recovery(List.of(new Recovery.Automatic(HOSTILE, text, text, text)), text,
-						List.of(new Recovery.Manual(text, text, text)), List.of(text)));
+						List.of(new Recovery.Manual(text, text, text)), List.of(text)),
+				() -> details);
 	}
 
 	private static String text(byte[] bytes) {

@@ -193,7 +193,7 @@ class HeadlineTests {
 		ReportView view = WRITER.view(ADVISOR.consult(Map.of("criticality", "revenue", "hosts", "three"), Map.of()));
 		assertThat(view.comparison()).extracting((each) -> each.about().english())
 			.containsExactly(said("tile.outage"), said("contrast.waiting"), said("contrast.other-host"),
-					said("contrast.address"), said("contrast.operate"));
+					said("contrast.operate"));
 		assertThat(view.comparison()).allSatisfy((row) -> assertThat(Sentences.english(row.cells())).hasSize(2));
 		assertThat(view.sides()).allSatisfy((side) -> assertThat(Sentences.english(side.doesNotSurvive()))
 			.anyMatch((failure) -> failure.equals(said("stops.any-two"))));

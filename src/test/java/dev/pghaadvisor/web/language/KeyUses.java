@@ -35,9 +35,9 @@ final class KeyUses {
 	private static final Pattern TOKEN = Pattern.compile("\"(?:\\\\.|[^\"\\\\])*\"|'(?:\\\\.|[^'\\\\])'|[(),]");
 
 	/** The prefixes that one file joins with the names from other files. */
-	private static final List<String> OPEN = List.of("check.", "fixed.", "home.claim.", "label.", "link.",
-			"manual.group.", "parts.step-", "reason.", "row.hosts.", "row.sites.", "row.standby.", "rules.file.",
-			"terminal.");
+	private static final List<String> OPEN = List.of("change.file.", "check.", "fixed.", "home.claim.", "label.",
+			"link.", "manual.group.", "parts.step-", "reason.", "row.hosts.", "row.sites.", "row.standby.",
+			"rules.file.", "terminal.");
 
 	private final List<String> sources = Stream
 		.of("src/main/java", "src/main/jte", "src/main/resources/templates", "src/bundle/templates")

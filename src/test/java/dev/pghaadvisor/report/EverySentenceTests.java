@@ -71,27 +71,14 @@ class EverySentenceTests {
 
 	private static void checkLength(List<PageText> sweep) {
 		List<Integer> words = sweep.stream().map(PageText::words).sorted().toList();
-		try {
-			Files.write(Path.of("/tmp/t/sent.txt"),
-					sweep.stream()
-						.flatMap((page) -> page.visibleSentences().stream())
-						.collect(java.util.stream.Collectors.groupingBy((s) -> s, java.util.TreeMap::new,
-								java.util.stream.Collectors.counting()))
-						.entrySet()
-						.stream()
-						.map((e) -> e.getValue() + " " + e.getKey())
-						.toList());
-		}
-		catch (IOException ex) {
-		}
 		long sentences = sweep.stream().flatMap((page) -> page.visibleSentences().stream()).distinct().count();
 		System.out.printf("%d reports have %d distinct sentences, a median of %d words and at most %d%n", sweep.size(),
 				sentences, words.get(words.size() / 2), words.get(words.size() - 1));
 		assertThat(words.get(words.size() / 2)).isLessThanOrEqualTo(950);
-		assertThat(sweep).filteredOn((page) -> page.words() > 1310)
+		assertThat(sweep).filteredOn((page) -> page.words() > 1250)
 			.map((page) -> page.words() + " words for " + page.query())
 			.isEmpty();
-		assertThat(sentences).isLessThanOrEqualTo(390);
+		assertThat(sentences).isLessThanOrEqualTo(375);
 	}
 
 	/** Starts with the default, and then takes the report that adds the most. */

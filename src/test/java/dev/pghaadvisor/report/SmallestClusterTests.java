@@ -45,7 +45,7 @@ class SmallestClusterTests {
 	void ordersOnlyWhatIsNeeded(String query, int machines, @Worded String words) {
 		ReportView view = view(query, Map.of());
 		assertThat(view.machines()).hasSize(machines);
-		assertThat(view.toString()).contains(words);
+		assertThat(view + " " + view.details().get()).contains(words);
 	}
 
 	@Test

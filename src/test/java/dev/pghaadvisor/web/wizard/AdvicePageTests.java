@@ -100,7 +100,7 @@ class AdvicePageTests {
 			.doesNotContain("Restore the defaults", "<details open=\"open\">", "assume-crash=");
 		assertThat(this.mvc.get().uri("/advice?assume-mistake-minutes=1200")).hasStatusOk()
 			.bodyText()
-			.contains(said("budget.repairs"), "Restore the defaults", "600.0 min", "value=\"1200\"",
+			.contains(said("budget.repairs"), "Restore the defaults", "600.0\u00a0min", "value=\"1200\"",
 					"/advisor?assume-mistake-minutes=1200");
 	}
 
@@ -180,7 +180,7 @@ class AdvicePageTests {
 			.doesNotContain("href=\"/advice/details");
 		assertThat(withHosts("/advice/details")).hasStatusOk()
 			.bodyText()
-			.contains("<td>10.8.0.12</td>", "value=\"10.8.0.12\"", "name=\"addresses\" value=\"example\"",
+			.contains(">10.8.0.12</td>", "value=\"10.8.0.12\"", "name=\"addresses\" value=\"example\"",
 					"name=\"assume-crash\" value=\"5\"")
 			.doesNotContainPattern("(href|action)=\"[^\"]*10[.]8[.]");
 	}

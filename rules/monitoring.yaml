@@ -27,7 +27,7 @@ rules:
   - id: monitoring-by-hand
     when: { failover: [automatic], monitoring: [none], criticality: [business, revenue, mission-critical] }
     then: { warn: { message: "Not included: alerts for a failed replica or a full disk.", change: "Set up your own checks. For Debian and Ubuntu, we can generate them for Prometheus.", harm: serious, fix: { monitoring: prometheus } } }
-    because: The cluster survives the first failure silently. Without an alert, you find out when a second failure takes it down.
+    because: The cluster survives the first failure silently. Without an alert, you find out when further failures take it down.
     sources: [judgement]
   - id: server-monitoring-by-hand
     when: { failover: [manual], monitoring: [none], criticality: [business, revenue, mission-critical] }

@@ -48,7 +48,7 @@ rules:
     sources: [pgbouncer]
   - id: many-connections-need-a-pool
     when: { connections: [over-500], routing: [none], pooler: [none, session] }
-    then: { suggest: { message: "Add PgBouncer before you buy RAM for over 500 connections.", change: "In transaction mode, your clients share 200 PostgreSQL connections.", fix: { routing: pooling, pooler: transaction } } }
+    then: { suggest: { message: "Pool transactions before you buy RAM for over 500 connections.", change: "In transaction mode, your clients share 200 PostgreSQL connections.", fix: { routing: pooling, pooler: transaction } } }
     because: Each connection is a process with its own memory. With hundreds of connections, that overhead costs more than the queries.
     sources: [judgement]
   - id: many-connections-by-hand

@@ -199,7 +199,7 @@
 - id: quorum-without-strict-mode
   loses-commits: true
   when: { failover: [automatic], replication: [quorum], without-standby: [continue] }
-  then: { warn: { message: "Two failures in quick succession can lose the latest commits.", change: "To rule this out, choose strict quorum commit.", fix: { replication: strict } } }
+  then: { warn: { message: "Two failures in quick succession can lose the latest commits.", change: "To rule this out, choose strict mode.", fix: { replication: strict } } }
   because: Commits don't wait while no replica is connected. On a new leader, they might only wait once a running checkpoint has finished.
   sources: [patroni-replication]
 - id: zero-loss-ends-at-the-site
@@ -319,13 +319,13 @@
 - id: reports-need-older-reads
   denies: reporting
   when: { failover: [automatic], work: [mixed, analytics], read-scaling: [planned, now], read-age: [seconds] }
-  then: { warn: { message: "Reports that run for minutes will be cancelled, because replicas stay within seconds of the leader.", change: "Let replicas lag by minutes, or choose a reporting replica.", fix: { read-age: reports } } }
+  then: { warn: { message: "Reports that run for minutes will be cancelled, because replicas stay within seconds of the leader.", change: "Allow reports with short lock waits, or choose a reporting replica.", fix: { read-age: reports } } }
   because: While a report runs, the leader's vacuum removes rows that the report still needs. The replica only waits for max_standby_streaming_delay, which is 5 s if replicas must stay within seconds of the leader.
   sources: [postgresql-hot-standby, postgresql-standby]
 - id: reports-need-longer-failovers
   denies: reporting
   when: { failover: [automatic], work: [mixed, analytics], read-scaling: [planned, now], read-age: [minute], rto: [45s, 30s] }
-  then: { warn: { message: "Reports that run for minutes will be cancelled, because writes must resume quickly after a failover.", change: "Let replicas lag by minutes, allow 60 s for a failover, or choose a reporting replica.", fix: { read-age: minutes } } }
+  then: { warn: { message: "Reports that run for minutes will be cancelled, because writes must resume quickly after a failover.", change: "Let replicas lag by minutes, or choose a reporting replica.", fix: { read-age: minutes } } }
   because: While a report runs, the leader's vacuum removes rows that the report still needs. The replica only waits for max_standby_streaming_delay. That delay is set to 5 s so that there's little WAL to replay during a failover.
   sources: [postgresql-hot-standby, postgresql-standby]
 - id: analytics-share-their-memory

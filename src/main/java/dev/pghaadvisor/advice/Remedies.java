@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.requirement.Requirement;
@@ -109,6 +110,14 @@ final class Remedies {
 			Optional<Trial> trial = trial(change, kept).filter(meets.and(Trial::isSound));
 			if (trial.isPresent()) {
 				return Optional.of(remedy(question, change, trial.get(), own, false));
+			}
+		}
+		if (this.plan.shape().single() && !own) {
+			// A cluster can miss a requirement that one server meets. The price names it.
+			Optional<Map<String, String>> cluster = smallest(levers(question), kept, (trial) -> trial.meets(question));
+			if (cluster.isPresent()) {
+				return Optional
+					.of(remedy(question, cluster.get(), trial(cluster.get(), kept).orElseThrow(), false, false));
 			}
 		}
 		if (question.equals("sites") && this.answers.is("sites", "two", "distant")
@@ -278,12 +287,24 @@ final class Remedies {
 			.toList());
 		Collections.reverse(laxer);
 		return laxer.stream()
-			.map((option) -> Map.of(question, option.id()))
+			.flatMap((option) -> loosened(question, option.id()))
 			.filter((change) -> trial(change, layout).filter(meets.and(Trial::isSound)).isPresent())
 			.findFirst()
 			.map((change) -> new Remedy(elsewhere(question).then(Message.of("remedy.lower-target")), change,
 					this.tradeOffs.of(trial(change, layout).orElseThrow())))
 			.orElse(new Remedy(Message.of("remedy.none"), Map.of(), List.of()));
+	}
+
+	/**
+	 * A looser outage limit also lets queries delay a failover, unless their waits stay
+	 * short.
+	 */
+	private Stream<Map<String, String>> loosened(String question, String option) {
+		return Stream.concat(Stream.of(Map.of(question, option)),
+				levers(question).getOrDefault("read-age", List.of())
+					.stream()
+					.limit(1)
+					.map((age) -> Map.of(question, option, "read-age", age)));
 	}
 
 	/** Both targets need a quorum that spans regions, which our designs don't have. */

@@ -16,44 +16,47 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ReportTextTests {
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			sites=two-and-witness | {row.machines.site-pairs} |
-			sites=two-and-witness | {offer.smaller.replication.sync:4:6} | {row.replication.for-limit}
-			host-failures=two | {row.machines.spare} |
-			criticality=business | {recovery.restore} | Either
-			criticality=business | You can lose committed transactions | your target is
-			criticality=business | {recovery.until-freed} | earlier files
-			criticality=internal&rpo=minutes | {trade.writes-stop} | {action.replication.sync}
-			availability=best-effort | {tile.leaves-out} |
-			availability=99.99 | {row.decides.strict-sla-favours-full} | article
-			hosts=two | {third-machine.message} | No backups
-			hosts=one | {decision.score:1:1} | Consequence
-			hosts=one&backups=none&availability=99.9 | {verdict.availability.only-copy} | depends on who is on call
-			hosts=one&backups=none&criticality=internal | {price.one-server} |
-			team=dba-on-call&failure-domains=shared | {recovery.until-rebuilt} | depends on who is on call
-			drivers=multi-host&sites=two-and-witness&hosts=three | only have one replica |
-			hosts=one | {row.entry.direct} | our defaults
-			hosts=two&backups=own | {price.promotion} | usually none
-			network=routed&hosts=three&drivers=single-host | {row.entry.no-address} | {row.entry.multi-host}
-			network=aws | {row.entry.cloud} | Keepalived
-			network=aws&rto=30s | {contest.closer.full:45:55} | recommend the simple
-			rpo=zero&sites=two | {action.sites.two-and-witness} | Add a small witness
-			availability=99.9&team=none | {action.team.generalist} | No design can meet
-			sites=three | {recovery.if.leaders-site} | {recovery.if.site}
-			sites=three | {limit.distance} | hypervisor
-			sites=two-and-witness | {limit.distance.databases} | hypervisor
-			platform=rhel-9 | {tile.leaves-out} | Consequence
-			platform=ubuntu-24 | {platform.not-tried.project} | PGDG
-			sites=three | {row.entry.one-subnet} |
-			sites=three | {order.site:site2} |
-			sites=two | {order.second-site:pg1-b} | {row.entry.one-subnet}
-			hosts=two&backups=s3&drivers=multi-host | {row.entry.both-listed} | {row.entry.other-address}
-			sites=two&existing-data=same | {existing.add-site-later} | All hosts must be new
-			read-scaling=now | {row.reads.age:10} | {row.reads.any-age}
-			criticality=internal&rpo=zero&hosts=two | {tile.second-failure} | you lose at most
-			platform=rhel-9 | We recommend the full design | Not covered
-			existing-data=same | {step.mark-old-server} | {step.reuse-old-server}
-			""")
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					sites=two-and-witness | {row.machines.site-pairs} |
+					sites=two-and-witness | {offer.smaller.replication.sync:4:6} | {row.replication.for-limit}
+					host-failures=two | {row.machines.spare} |
+					hosts=one&replication=quorum&rpo=minutes&write-load=low | {action.pair} | {remedy.none}
+					criticality=revenue&etcd=existing&network=gcp&read-age=minutes&read-scaling=now&replication=strict&rto=30s&second-site=three&sites=distant&write-load=heavy | {action.rto.60s} | {action.rto.minutes}
+							criticality=business | {recovery.restore} | Either
+					criticality=business | You can lose committed transactions | your target is
+					criticality=business | {recovery.until-freed} | earlier files
+					criticality=internal&rpo=minutes | {trade.writes-stop} | {action.replication.sync}
+					availability=best-effort | {tile.leaves-out} |
+					availability=99.99 | {row.decides.strict-sla-favours-full} | article
+					hosts=two | {third-machine.message} | No backups
+					hosts=one | {decision.score:1:1} | Consequence
+					hosts=one&backups=none&availability=99.9 | {verdict.availability.only-copy} | depends on who is on call
+					hosts=one&backups=none&criticality=internal | {price.one-server} |
+					team=dba-on-call&failure-domains=shared | {recovery.until-rebuilt} | depends on who is on call
+					drivers=multi-host&sites=two-and-witness&hosts=three | only have one replica |
+					hosts=one | {row.entry.direct} | our defaults
+					hosts=two&backups=own | {price.promotion} | usually none
+					network=routed&hosts=three&drivers=single-host | {row.entry.no-address} | {row.entry.multi-host}
+					network=aws | {row.entry.cloud} | Keepalived
+					network=aws&rto=30s | {contest.closer.full:45:55} | recommend the simple
+					rpo=zero&sites=two | {action.sites.two-and-witness} | Add a small witness
+					availability=99.9&team=none | {action.team.generalist} | No design can meet
+					sites=three | {recovery.if.leaders-site} | {recovery.if.site}
+					sites=three | {limit.distance} | hypervisor
+					sites=two-and-witness | {limit.distance.databases} | hypervisor
+					platform=rhel-9 | {tile.leaves-out} | Consequence
+					platform=ubuntu-24 | {platform.not-tried.project} | PGDG
+					sites=three | {row.entry.one-subnet} |
+					sites=three | {order.site:site2} |
+					sites=two | {order.second-site:pg1-b, backup1} | {row.entry.one-subnet}
+					hosts=two&backups=s3&drivers=multi-host | {row.entry.both-listed} | {row.entry.other-address}
+					sites=two&existing-data=same | {existing.add-site-later} | All hosts must be new
+					read-scaling=now | {row.reads.age:10} | {row.reads.any-age}
+					criticality=internal&rpo=zero&hosts=two | {tile.second-failure} | you lose at most
+					platform=rhel-9 | We recommend the full design | Not covered
+					existing-data=same | {step.mark-old-server} | {step.reuse-old-server}
+					""")
 	void aReportSaysThisOnceAndNeverThat(String query, @Worded String once, @Worded String never) {
 		ReportView view = new ReportWriter(Recommendations.ADVISOR)
 			.view(Recommendations.ADVISOR.consult(Recommendations.answers(query), Map.of()));

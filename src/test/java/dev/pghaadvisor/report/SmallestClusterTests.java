@@ -31,7 +31,7 @@ class SmallestClusterTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			criticality=lab&storage=hdd | 3 | {order.disk-and-ssd::20}
 			write-load=heavy | 4 | {order.disk-and-ssd::20}
-			connections=over-500 | 4 | Add PgBouncer before you buy RAM
+			connections=over-500 | 4 | Pool transactions before you buy RAM
 			criticality=revenue&availability=99.99&team=dba-on-call | 4 | {trade.machines:9:4}
 			criticality=mission-critical&availability=99.99&team=dba-on-call | 4 | {trade.machines:9:4}
 			criticality=mission-critical&host-failures=two | 5 | {row.machines.spare:4}

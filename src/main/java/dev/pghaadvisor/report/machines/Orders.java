@@ -67,8 +67,11 @@ public final class Orders {
 		if (names.size() == 1 || plan.advice().answers().is("sites", "one")) {
 			return Message.NONE;
 		}
-		if (OtherSite.of(plan).isPresent()) {
-			return Message.of("order.second-site", names.getOrDefault(ReportView.Machine.STANDBY, ""));
+		OtherSite other = OtherSite.of(plan).orElse(null);
+		if (other != null) {
+			// A shared backup host must outlive the first site.
+			String shared = other.sharesBackupHost() ? ", " + other.inventory().backupHost().orElseThrow().name() : "";
+			return Message.of("order.second-site", names.get(ReportView.Machine.STANDBY) + shared);
 		}
 		return names.entrySet()
 			.stream()

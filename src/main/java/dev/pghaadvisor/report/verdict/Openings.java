@@ -104,6 +104,11 @@ public final class Openings {
 		if (other.isEmpty()) {
 			return (cluster.shape().entry() == ClientAccess.KEEPALIVED) ? OptionalLong.of(0) : OptionalLong.empty();
 		}
+		if (other.get().shape().nodes().databases() != cluster.shape().nodes().databases()
+				|| !other.get().facts().synchronous().equals(cluster.facts().synchronous())) {
+			// The difference wouldn't be HAProxy's alone.
+			return OptionalLong.of(0);
+		}
 		long longer = other.get().outage().typical() - cluster.outage().typical();
 		long saved = (cluster.shape().design() == Design.FULL) ? longer : -longer;
 		return OptionalLong.of((saved < NOTICEABLE_SECONDS) ? 0 : saved);

@@ -48,11 +48,11 @@ public final class Markdown {
 		return Message.of(key, arguments).english();
 	}
 
-	/** Escapes text for one line of Markdown. */
 	public static String text(Message words) {
 		return text(words.english());
 	}
 
+	/** Escapes text for one line of Markdown. */
 	public static String text(String words) {
 		return SPECIAL.matcher(words.replaceAll("\\s+", " ")).replaceAll("\\\\$0");
 	}
@@ -64,8 +64,6 @@ public final class Markdown {
 			.map((part) -> part.marked() ? "`" + part.text() + "`" : text(part.text()))
 			.collect(Collectors.joining());
 	}
-
-	/** Joins phrases with semicolons and escapes them. */
 
 	/** Escapes phrases and nests them under the current list item. */
 	public static String sublist(List<Message> phrases) {

@@ -474,7 +474,7 @@
   sources: [patroni-multi-dc]
 - id: kubernetes-has-operators
   when: { platform: [kubernetes] }
-  then: { suggest: { message: "Use a PostgreSQL operator.", change: "Run three instances on different nodes, each with its own volume. The operator provides failover, backups and a service that always points to the leader." } }
+  then: { suggest: { message: "Use a PostgreSQL operator.", change: "Run each instance on a different node, with its own volume. The operator provides failover, backups and a service that always points to the leader." } }
   lead: Use a PostgreSQL operator
   because: CloudNativePG and Zalando's Postgres Operator are the usual choices.
   sources: [cloudnativepg, zalando-operator]

@@ -112,8 +112,9 @@ final class PlanWarnings {
 	private static boolean applies(Finding finding, ClusterPlan plan) {
 		Shape shape = plan.shape();
 		return switch (finding.rule()) {
-			case "existing-etcd-by-hand" -> !shape.hasExistingEtcd();
-
+			// With an existing etcd, the bundle has no standby cluster.
+			case "existing-etcd-by-hand" ->
+				!shape.hasExistingEtcd() && !(OtherSite.isWanted(plan) && OtherSite.isPossible(shape));
 			case "el-files-have-no-backups" -> !shape.addOns().backedUp();
 			case "full-2w-shares-its-fate" -> shape.entryOnDatabaseHosts();
 			case "etcd-beside-heavy-writes", "etcd-on-slow-disks" -> shape.etcdOnDatabaseHosts();

@@ -122,7 +122,7 @@ class DecisionEffectsTests {
 
 	@Test
 	void aTypedSizeIsShownAsTyped() {
-		assertThat(rows(ADVISOR.consult(Map.of(), Map.of("databaseSizeGb", 3000))).get(0).said()).endsWith("3,000 GB");
+		assertThat(rows(ADVISOR.consult(Map.of(), Map.of("databaseSizeGb", 3000))).get(0).said()).endsWith("3000 GB");
 	}
 
 	@ParameterizedTest

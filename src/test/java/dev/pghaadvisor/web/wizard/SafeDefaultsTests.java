@@ -66,7 +66,7 @@ class SafeDefaultsTests {
 		assertThat(this.mvc.get()
 			.uri(Forms.create(this.mvc, "criticality", "internal").getResponse().getHeader(HttpHeaders.LOCATION)))
 			.bodyText()
-			.contains("<strong>Internal tool</strong>", ", Outages under an hour,", "the others are our defaults");
+			.contains("<strong>Internal tool</strong>", ", Outages under an hour,", "the others our defaults");
 		Answers wizard = Answers.of(this.advisor.questionnaire(), Map.of());
 		assertThat(this.advisor.ruleBook()
 			.rules()

@@ -1,4 +1,4 @@
-# Gives the previous release's Ansible zip today's files, and restores backups from before and after.
+# Gives release 2027.1.3's Ansible zip today's files, and restores backups from before and after.
 answers:
   criticality: business
 inventory:

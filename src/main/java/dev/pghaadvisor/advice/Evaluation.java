@@ -55,14 +55,6 @@ public record Evaluation(Advice advice, @Nullable Assessment assessment, List<Fi
 		return PlanDecision.of(subject, Objects.requireNonNull(plan()), this.causes);
 	}
 
-	/** The status that a requirement would have if the user had stated its answer. */
-	public Requirement.Status statusIfStated(Requirement requirement) {
-		if (requirement.scored() || this.assessment == null) {
-			return requirement.status();
-		}
-		return Requirements.statuses(this.assessment).getOrDefault(requirement.question(), Requirement.Status.MISSED);
-	}
-
 	/** The cluster, or null if the advice is blocked. */
 	public @Nullable ClusterPlan plan() {
 		return (this.assessment != null) ? this.assessment.plan() : null;

@@ -31,6 +31,15 @@ public record BundleFile(String path, int mode, byte[] bytes) {
 		}
 	}
 
+	/**
+	 * Where a file below hosts/NAME/ is installed. The result has no slash if the file
+	 * stays in the bundle's folder.
+	 */
+	public static String onHost(String path) {
+		String rest = path.substring(path.indexOf('/', "hosts/".length()) + 1);
+		return rest.contains("/") ? "/" + rest : rest;
+	}
+
 	public boolean isRunnable() {
 		return this.mode == RUNNABLE;
 	}

@@ -50,10 +50,6 @@ final class Captured {
 		}
 	}
 
-	Map<String, String> outputs() {
-		return this.outputs;
-	}
-
 	/** A command's recorded output as a README block, or empty if there is none. */
 	String block(String command) {
 		String output = this.outputs.get(command);

@@ -117,11 +117,6 @@ public final class Components {
 		return Bundles.filesOf(plan, host, ALL);
 	}
 
-	/** The files to install on one host. */
-	public static List<BundleFile> forHost(ClusterPlan plan, Host host) {
-		return Bundles.forHost(plan, host, ALL);
-	}
-
 	/** Returns the {@link Fingerprint} of a plan's files. */
 	public static String fingerprint(ClusterPlan plan) {
 		return Fingerprint.of(plan, ALL);

@@ -160,11 +160,6 @@ public final class Assessment {
 		return this.availability.get();
 	}
 
-	/** The estimate if someone starts every repair at once. */
-	public Availability availabilityOnCall() {
-		return availability(Team.DBA_ON_CALL, answers().get(FailureDomains.CHOICE));
-	}
-
 	/** The estimate with other staff or hardware. */
 	public Availability availability(Team team, FailureDomains domains) {
 		return Availability.of(answers().get(Promise.CHOICE), shape(), this.deciding.get(), assumptions(team, domains));

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.plan;
 
 import java.util.Arrays;
-import java.util.Set;
 
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Nodes;
@@ -24,16 +23,13 @@ class NodesTests {
 	void fiveDatabasesOnAnExistingEtcdNeedNoPreset() {
 		Nodes nodes = Nodes.of(5, Role.POSTGRESQL);
 		assertThat(nodes.etcdOnDatabaseHosts()).isFalse();
-		assertThat(nodes.survives(Set.of(0, 1, 2, 3))).isTrue();
-		assertThat(nodes.survives(Set.of(0, 1, 2, 3, 4))).isFalse();
+		assertThat(nodes.survivesTwo()).isTrue();
 	}
 
 	@Test
 	void whatMattersIsWhichHostsVote() {
 		Nodes nodes = Nodes.of(3, Role.POSTGRESQL, Role.ETCD).plus(2, Role.POSTGRESQL);
 		assertThat(nodes.quorum()).isEqualTo(2);
-		assertThat(nodes.survives(Set.of(0, 3, 4))).isTrue();
-		assertThat(nodes.survives(Set.of(0, 1))).isFalse();
 		assertThat(nodes.survivesTwo()).isFalse();
 	}
 

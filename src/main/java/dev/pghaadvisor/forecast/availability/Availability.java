@@ -3,9 +3,7 @@ package dev.pghaadvisor.forecast.availability;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.outage.Forecast;
@@ -36,7 +34,7 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	 * @param seconds forecast or assumed duration of each occurrence
 	 * @param people whether the event needs a manual repair
 	 */
-	public record Term(Event cause, Message event, double perYear, double seconds, boolean people) {
+	public record Term(Message event, double perYear, double seconds, boolean people) {
 
 		/** Yearly downtime in seconds. */
 		public double total() {
@@ -53,7 +51,7 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 		return new Availability(promise.id(), promise.secondsOf(YEAR),
 				Arrays.stream(Event.values())
 					.filter((event) -> event.concerns(shape))
-					.map((event) -> new Term(event, event.title(shape), assumptions.perYear(event),
+					.map((event) -> new Term(event.title(shape), assumptions.perYear(event),
 							event.people() ? assumptions.minutes(event) * MINUTE
 									: seconds(event, shape, forecasts, assumptions),
 							event.people()))
@@ -108,17 +106,6 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 				.setScale(1, RoundingMode.FLOOR)
 				.stripTrailingZeros()
 				.toPlainString());
-	}
-
-	/** The manual repair that adds most to the yearly downtime, if any is assumed. */
-	public Optional<Term> heaviestRepair() {
-		return this.terms.stream()
-			.filter((term) -> term.people() && term.total() > 0)
-			.max(Comparator.comparingDouble(Term::total));
-	}
-
-	public double minutesInYear() {
-		return (machineSeconds() + peopleSeconds()) / MINUTE;
 	}
 
 }

@@ -72,9 +72,4 @@ public record PlatformProof(Platform platform, boolean proven, List<String> test
 		return Message.of(this.proven ? "proof.proven" : "proof.not-tried");
 	}
 
-	/** The distribution's name, such as "Debian". */
-	public String system() {
-		return this.platform.distribution().name();
-	}
-
 }

@@ -88,11 +88,6 @@ public record Cidr(Ipv4Address network, int prefix) {
 		return this.prefix <= other.prefix && contains(other.network);
 	}
 
-	/** Returns whether the two networks share an address. */
-	public boolean overlaps(Cidr other) {
-		return contains(other.network) || other.contains(this.network);
-	}
-
 	/**
 	 * Removes every network that is contained in another network, preserving the order.
 	 */

@@ -16,11 +16,6 @@ public final class Urls {
 		};
 	}
 
-	/** The URL scheme that Patroni and etcd use. */
-	public String scheme() {
-		return this.scheme;
-	}
-
 	/** The Patroni REST API URL for the given host. */
 	public String patroni(String host) {
 		return this.scheme + host + ":" + Ports.PATRONI;

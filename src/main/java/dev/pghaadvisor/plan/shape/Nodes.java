@@ -230,14 +230,6 @@ public record Nodes(List<Set<Role>> roles) {
 		return positions(Role.ETCD).filter((position) -> this.roles.get(position).size() == 1).boxed().toList();
 	}
 
-	/**
-	 * Returns whether a database host is left and etcd keeps its quorum.
-	 * @param failed the positions of the failed hosts
-	 */
-	public boolean survives(Set<Integer> failed) {
-		return left(failed, Role.POSTGRESQL) > 0 && (etcdMembers() == 0 || left(failed, Role.ETCD) >= quorum());
-	}
-
 	/** Returns whether the cluster survives the loss of any two database hosts. */
 	public boolean survivesTwo() {
 		int lostVotes = Math.min(2, etcdMembers() - dedicated(Role.ETCD));
@@ -275,10 +267,6 @@ public record Nodes(List<Set<Role>> roles) {
 				});
 		}
 		return List.of(sites);
-	}
-
-	private long left(Set<Integer> failed, Role role) {
-		return positions(role).filter((position) -> !failed.contains(position)).count();
 	}
 
 	private IntStream positions(Role role) {

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
+import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.ChangeCommands;
 import dev.pghaadvisor.bundle.view.Ssh;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -114,7 +115,7 @@ final class ManualChange {
 	}
 
 	private boolean canApply(String path) {
-		String file = FileChange.onHost(path);
+		String file = BundleFile.onHost(path);
 		return RELOADED.matcher(file).matches() && (this.running.has(path) || ChangeCommands.ADDABLE.contains(file));
 	}
 
@@ -195,7 +196,7 @@ final class ManualChange {
 	private Stream<String> replacedOn(String host) {
 		Stream<String> paths = this.files.stream()
 			.filter((path) -> path.startsWith("hosts/" + host + "/"))
-			.map(FileChange::onHost);
+			.map(BundleFile::onHost);
 		return names(withOtherRules()).contains(host) ? Stream.concat(paths, Stream.of("firewalld")) : paths;
 	}
 

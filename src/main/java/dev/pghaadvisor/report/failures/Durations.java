@@ -23,10 +23,4 @@ public final class Durations {
 				: Message.of("duration.hours", Math.round(minutes / 6) / 10.0);
 	}
 
-	/** Words how often something is assumed to happen. */
-	public static Message frequency(double perYear) {
-		return (perYear < 1) ? Message.of("duration.once-in-years", Math.round(10 / perYear) / 10.0)
-				: Message.of("duration.times-a-year", perYear);
-	}
-
 }

@@ -75,9 +75,7 @@ public final class Steps {
 	private static Message machines(ClusterPlan plan) {
 		Message step = (plan.allHosts().size() > 1 || plan.hasStandbyServer()) ? Message.of("step.set-up-machines")
 				: Message.of("step.set-up-server");
-		// The order has the size, unless the user's hosts are smaller than we suggest.
-		Message hardware = hardware(plan);
-		return step.then(hardware.when(hardware.key().equals("hardware.suggested")));
+		return step.then(smallHardware(plan));
 	}
 
 	/** The method and its reason, the copy time, the write outage and the way back. */
@@ -117,16 +115,12 @@ public final class Steps {
 				Math.max(1, Math.round(copy.gigabytes() * 1000.0 / seconds)));
 	}
 
-	/**
-	 * States the size that the files are tuned for, and what the workload needs if that
-	 * is more.
-	 */
-	public static Message hardware(ClusterPlan plan) {
+	/** The order has the size, unless the user's hosts are smaller than we suggest. */
+	private static Message smallHardware(ClusterPlan plan) {
 		Hardware tuned = Hardware.of(plan.inventory());
 		Hardware suggested = Components.hardware(plan.advice(),
 				plan.inventory().find(InventoryFields.DATABASE_SIZE_GB));
-		return tuned.covers(suggested) ? Message.of("hardware.needed", size(tuned))
-				: Message.of("hardware.suggested", size(tuned), size(suggested));
+		return Message.of("hardware.suggested", size(tuned), size(suggested)).when(!tuned.covers(suggested));
 	}
 
 	private static Message size(Hardware host) {

@@ -162,18 +162,15 @@ public record ReportView(@Nullable String design, Message headline, Message summ
 	 * Values that the pages need apart from their sentences.
 	 *
 	 * @param vip the virtual IP, or empty if there is none
-	 * @param hardware the size of a database host, if the report has one
 	 * @param suggested whether the headline is the first of the alternatives
 	 * @param topTiles how many tiles stand beside the verdict
 	 * @param carried the inventory fields that links keep
 	 */
-	public record Facts(String vip, List<Message> hardware, List<Message> steps, boolean suggested, int topTiles,
-			Map<String, String> carried) {
+	public record Facts(String vip, List<Message> steps, boolean suggested, int topTiles, Map<String, String> carried) {
 
 		public static final int USUAL_TILES = 3;
 
 		public Facts {
-			hardware = List.copyOf(hardware);
 			steps = List.copyOf(steps);
 			carried = Map.copyOf(carried);
 		}

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.report.change.FileChange;
+import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -113,7 +113,7 @@ record FileTree(List<Group> groups) {
 	 * bundle folder.
 	 */
 	static String name(String path) {
-		return host(path).isEmpty() ? path : FileChange.onHost(path);
+		return host(path).isEmpty() ? path : BundleFile.onHost(path);
 	}
 
 	private static String path(String host, String name) {

@@ -85,9 +85,7 @@ class AvailabilityTests {
 	@CsvSource({ "0, 99.999", "0.01, 99.999", "24.1, 99.99", "200, 99.95", "400, 99.9", "1000, 99.8", "1030, 99.8",
 			"20000, 96.1", "999999, 0" })
 	void roundsTheTotalDownToThePrecisionOfTheAssumptions(double minutes, String percent) {
-		assertThat(
-				new Availability("99.9", 0, List.of(new Term(Event.MISTAKE, Message.plain(""), 1, minutes * 60, true)))
-					.percent())
+		assertThat(new Availability("99.9", 0, List.of(new Term(Message.plain(""), 1, minutes * 60, true))).percent())
 			.isEqualTo(percent);
 	}
 
@@ -97,15 +95,6 @@ class AvailabilityTests {
 				Forecasts
 					.of(ClusterFacts.of(shape, new PatroniTimers(20, 5, 5, 0), new Synchronous(true, 1), 10, null)),
 				Assumptions.usual(shape, Team.DBA_ON_CALL, FailureDomains.UNKNOWN, ServerLoss.UNARCHIVED_WAL));
-	}
-
-	@Test
-	void theHeaviestRepairCostsMostInAYear() {
-		Term often = new Term(Event.DISK_FULL, Message.plain(""), 1, 1800, true);
-		List<Term> terms = List.of(new Term(Event.MISTAKE, Message.plain(""), 0.1, 3600, true), often,
-				new Term(Event.TWO_HOSTS, Message.plain(""), 0, 7200, true),
-				new Term(Event.CRASH, Message.plain(""), 1000, 10, false));
-		assertThat(new Availability("99.9", 100, terms).heaviestRepair()).contains(often);
 	}
 
 }

@@ -38,7 +38,6 @@ class BriefTests {
 		assertThat(brief.unconfirmed()).extracting(ReportView.GivenAnswer::id).containsExactlyInAnyOrder("storage");
 		assertThat(brief.tasks()).extracting(ReportView.Notice::rule).contains("monitoring-by-hand");
 		assertThat(brief.risks()).isNotEmpty().doesNotContainAnyElementsOf(brief.tasks());
-		assertThat(brief.view().facts().hardware()).singleElement().asString().contains("RAM");
 	}
 
 	@Test

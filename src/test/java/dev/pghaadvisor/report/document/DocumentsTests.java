@@ -143,7 +143,7 @@ class DocumentsTests {
 				List.of(notice), List.of(notice), view.designs(), false, List.of(machine), view.availability(),
 				view.rulesVersion(), view.generatorVersion(), new Alternatives(List.of()),
 				List.of(new ReportView.Contrast(text, List.of(text, text))),
-				new ReportView.Facts(HOSTILE, List.of(text), List.of(text), false, 3, Map.of()),
+				new ReportView.Facts(HOSTILE, List.of(text), false, 3, Map.of()),
 				new Decision(
 						List.of(new Decision.Verdict(HOSTILE, text, "missed", text, null, notice.fix(),
 								new Said(text, true))),

@@ -24,7 +24,6 @@ import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.Situation;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Sentences;
-import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 
 import static dev.pghaadvisor.support.Sentences.existing;
@@ -119,9 +118,7 @@ class HeadlineTests {
 		planned().forEach((one) -> {
 			assertThat(rules(one)).as(one.given().toString())
 				.doesNotContain("memory-for-connections", "copy-outruns-its-slot");
-			assertThat(view(one).facts().hardware()).singleElement()
-				.asString()
-				.startsWith(said("hardware.needed") + one.plan().inventory().databaseMemoryGb() + " GB");
+			assertThat(view(one).facts().steps().get(0).english()).doesNotContain(said("hardware.suggested"));
 		});
 	}
 
@@ -130,9 +127,8 @@ class HeadlineTests {
 		Recommendation large = ADVISOR.consult(Map.of("workload", "large", "write-load", "heavy"),
 				Map.of("size", "full-3"));
 		assertThat(large.plan().inventory().databaseMemoryGb()).isEqualTo(12);
-		assertThat(WRITER.view(large).facts().hardware()).map(Message::english)
-			.containsExactly(
-					"The files are tuned for database hosts with 12 GB of RAM, 4 cores and 50 GB for WAL. For your workload, we suggest 64 GB of RAM, 16 cores and 175 GB for WAL.");
+		assertThat(WRITER.view(large).facts().steps().get(0).english()).endsWith(
+				"The files are tuned for database hosts with 12 GB of RAM, 4 cores and 50 GB for WAL. For your workload, we suggest 64 GB of RAM, 16 cores and 175 GB for WAL.");
 	}
 
 	@Test

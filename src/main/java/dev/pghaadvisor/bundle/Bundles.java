@@ -170,11 +170,6 @@ public final class Bundles {
 		return Cluster.files(new HostView(plan, host), components);
 	}
 
-	/** Returns the files to install on one host. */
-	public static List<BundleFile> forHost(ClusterPlan plan, Host host, List<Component> components) {
-		return placed(Cluster.files(new HostView(plan, host), components));
-	}
-
 	private static BundleFile document(String name, byte[] bytes) {
 		if (name.contains("/")) {
 			throw new IllegalArgumentException("Invalid document name: " + name);

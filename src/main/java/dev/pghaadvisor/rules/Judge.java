@@ -26,11 +26,6 @@ final class Judge {
 		this.rules = rules.stream().filter(Rule::decides).toList();
 	}
 
-	/** The rules that influence the design. */
-	List<Rule> rules() {
-		return this.rules;
-	}
-
 	/**
 	 * The design for these answers, or null if they rule out both designs.
 	 * @param options the selected option for each question

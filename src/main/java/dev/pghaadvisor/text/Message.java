@@ -59,12 +59,13 @@ public record Message(String key, List<Object> arguments, @Nullable String writt
 
 	/** Lists at least one name, as in “A”, “B” and “C”. */
 	public static Message quoted(List<Message> names) {
-		Message list = of("offer.quoted", names.get(0));
-		for (int next = 1; next < names.size(); next++) {
-			list = of((next == names.size() - 1) ? "effect.both" : "offer.listed", list,
-					of("offer.quoted", names.get(next)));
-		}
-		return list;
+		return listed(names.stream().map((name) -> of("offer.quoted", name)).toList());
+	}
+
+	/** Lists at least one item, as in A, B and C. */
+	public static Message listed(List<Message> items) {
+		Message last = items.get(items.size() - 1);
+		return (items.size() == 1) ? last : of("effect.both", joined(", ", items.subList(0, items.size() - 1)), last);
 	}
 
 	/** Joins whole sentences, and leaves out each {@link #NONE}. */

@@ -49,7 +49,7 @@ class ReportTextTests {
 					platform=ubuntu-24 | {platform.not-tried.project} | PGDG
 					sites=three | {row.entry.one-subnet} |
 					sites=three | {order.site:site2} |
-					sites=two | {order.second-site:pg1-b, backup1} | {row.entry.one-subnet}
+					sites=two | {order.second-site:pg1-b and backup1} | {row.entry.one-subnet}
 					hosts=two&backups=s3&drivers=multi-host | {row.entry.both-listed} | {row.entry.other-address}
 					sites=two&existing-data=same | {existing.add-site-later} | All hosts must be new
 					read-scaling=now | {row.reads.age:10} | {row.reads.any-age}

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -60,23 +61,26 @@ public final class Orders {
 
 	/** Names each site's machines. */
 	private static Message sites(ClusterPlan plan) {
-		Map<String, String> names = Machines.of(plan)
+		Map<String, List<Message>> names = Machines.of(plan)
 			.stream()
 			.collect(Collectors.groupingBy(ReportView.Machine::site, LinkedHashMap::new,
-					Collectors.mapping(ReportView.Machine::name, Collectors.joining(", "))));
+					Collectors.mapping((machine) -> Message.plain(machine.name()), Collectors.toList())));
 		if (names.size() == 1 || plan.advice().answers().is("sites", "one")) {
 			return Message.NONE;
 		}
 		OtherSite other = OtherSite.of(plan).orElse(null);
 		if (other != null) {
+			List<Message> second = new ArrayList<>(Objects.requireNonNull(names.get(ReportView.Machine.STANDBY)));
 			// A shared backup host must outlive the first site.
-			String shared = other.sharesBackupHost() ? ", " + other.inventory().backupHost().orElseThrow().name() : "";
-			return Message.of("order.second-site", names.get(ReportView.Machine.STANDBY) + shared);
+			if (other.sharesBackupHost()) {
+				second.add(Message.plain(other.inventory().backupHost().orElseThrow().name().toString()));
+			}
+			return Message.of("order.second-site", Message.listed(second));
 		}
 		return names.entrySet()
 			.stream()
 			.filter((site) -> !site.getKey().isEmpty())
-			.map((site) -> Message.of("order.site", site.getKey(), site.getValue()))
+			.map((site) -> Message.of("order.site", site.getKey(), Message.listed(site.getValue())))
 			.reduce(Message.NONE, Message::then);
 	}
 

@@ -161,7 +161,9 @@ class SearchPropertiesTests {
 		Random random = SeededAnswers.random(20270122);
 		Stream<Map<String, String>> known = Stream
 			.of("network=aws", "network=azure", "network=gcp", "network=other-cloud",
-					"sites=two&criticality=internal&rpo=zero")
+					"sites=two&criticality=internal&rpo=zero",
+					"host-failures=two&rpo=zero&without-standby=continue&sites=two&routing=pooling",
+					"host-failures=two&replication=quorum&read-scaling=now&load-balancer=existing")
 			.map((query) -> Recommendations.answers(query));
 		Stream.concat(known, Stream.generate(() -> SeededAnswers.next(random)).limit(Sweep.cases(8, 300)))
 			.forEach((asked) -> {

@@ -137,7 +137,8 @@ public final class Trial {
 		return isTooSlow() && (limitsMissed() > 1 || sketch().shape().entry().balanced());
 	}
 
-	private boolean isTooSlow() {
+	/** Returns whether a failover takes longer than the user allows. */
+	public boolean isTooSlow() {
 		return sketch().advice().answers().isAsked("rto") && !meets("rto") && !this.assessment.outage().unbounded();
 	}
 

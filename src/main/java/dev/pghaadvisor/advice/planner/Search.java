@@ -72,7 +72,9 @@ final class Search {
 				best = improve(best, candidates, answers, candidates.sizes(answers));
 			}
 		}
-		if (best != bestSize) {
+		boolean otherSettings = best != bestSize;
+		best = comeCloser(best, candidates);
+		if (otherSettings) {
 			best = best.noting(LayoutNotices.otherSettings(judge(usual).orElseThrow(), judge(best).orElseThrow()));
 		}
 		return Optional.of((best == usual) ? best : recordWhyItWon(best, usual));
@@ -109,6 +111,27 @@ final class Search {
 			}
 		}
 		return best;
+	}
+
+	/**
+	 * An outage limit that no size meets buys no host, but can give hosts other roles.
+	 */
+	private Layout comeCloser(Layout best, Candidates candidates) {
+		Trial known = judge(best).filter(Trial::isTooSlow).orElse(null);
+		if (known == null) {
+			return best;
+		}
+		Answers answers = best.advice().answers();
+		return candidates.sizes(answers)
+			.stream()
+			.filter((size) -> size.hosts() == best.nodes().hosts() && !size.equals(best.nodes()))
+			.map((size) -> layOut(candidates, answers, size))
+			.filter((next) -> judge(next)
+				.filter((trial) -> trial.comesCloserThan(known) && trial.meetsAsMuchAs(known)
+						&& trial.machines() <= known.machines() && trial.isSound())
+				.isPresent())
+			.findFirst()
+			.orElse(best);
 	}
 
 	private boolean mightImprove(Layout layout) {

@@ -106,6 +106,9 @@ final class DecisionEffects {
 			return;
 		}
 		whyThisMode(decision.cause(), mode);
+		if (mode.on() && !mode.quorum()) {
+			say("rpo", "replication.picked");
+		}
 
 		if (!mode.on() && this.answers.is("rpo", "minutes") && !this.answers.isAsked("replication")) {
 			offer("rpo", this.recommendation.explanation().otherMode("strict"));

@@ -287,6 +287,7 @@ class WizardIT extends BrowserTest {
 		Page page = open(desktop().setPermissions(List.of("clipboard-read", "clipboard-write")));
 		page.navigate("/advice");
 		create(page);
+		assertThat(page.locator("#copy").innerText()).isEqualTo("Copy");
 		page.locator("#copy").click();
 		page.locator("#copy").getByText("Copied").waitFor();
 		assertThat(page.evaluate("() => navigator.clipboard.readText()")).isEqualTo(page.locator("#link").inputValue());

@@ -165,7 +165,7 @@ final class LineReader {
 
 	private void add(List<String> words, Map<String, String> variables, String group) {
 		String first = words.isEmpty() ? "" : words.get(0);
-		String label = this.ansible ? first : words.stream().filter(Addresses::isName).findFirst().orElse("");
+		String label = this.ansible ? first : name(words);
 		boolean merged = (this.ansible || !group.isEmpty()) && !first.isEmpty();
 		for (Entry entry : merged ? this.listing.named(label.isEmpty() ? first : label, group)
 				: List.of(this.listing.row(label, group))) {
@@ -177,6 +177,24 @@ final class LineReader {
 				entry.put((alias && !Entry.isSame(word, label)) ? "aliases" : "", word);
 			}
 		}
+	}
+
+	/**
+	 * The first name, unless the line starts with a role, as in "Primary: db1 ADDRESS".
+	 */
+	private static String name(List<String> words) {
+		int address = (int) words.stream().takeWhile((word) -> !Addresses.resemblesAddress(word)).count();
+		for (int at = 1; at < address; at++) {
+			if (isRole(words.subList(0, at)) && !isRole(words.subList(0, at + 1)) && Addresses.isName(words.get(at))) {
+				return words.get(at);
+			}
+		}
+		return words.stream().filter(Addresses::isName).findFirst().orElse("");
+	}
+
+	private static boolean isRole(List<String> words) {
+		return words.stream().allMatch((word) -> word.matches("[\\p{L}+/]{2,}|[0-9]{1,2}"))
+				&& !Word.in(String.join(" ", words)).contains(Word.UNKNOWN);
 	}
 
 	/** Splits a line into words, and drops bullets, numbering and table borders. */

@@ -53,6 +53,8 @@ class PastedHostsTests {
 			"| ID | Name | Networks |\n| 5b1e2c3d-0a1b-4c2d-8e3f-0123456789ab | a | lan=198.51.100.1, 10.0.0.1 |\n| 2 | b | lan=10.0.0.2 |\n| 3 | c | lan=10.0.0.3 |",
 			"8e9e05c52164694d, started, a, https://10.0.0.1:2380, https://10.0.0.1:2379, false\nb http://10.0.0.2:2379\nc 10.0.0.3",
 			"please don't use 10.0.0.14\nGateway: 10.0.0.254\npg-vip 10.0.0.9\na 10.0.0.1\nb 10.0.0.2\nc 10.0.0.3\ngrafana 10.0.0.50",
+			"Primary: a 10.0.0.1\nReplica: b (10.0.0.2)\nreplica c 10.0.0.3",
+			"Node 1: a 10.0.0.1\nNode 2: b 10.0.0.2\nServer 3 - c - 10.0.0.3",
 			"name=a ip=10.0.0.1\nname=b ip=10.0.0.2\nname=c ip=10.0.0.3", "a=10.0.0.1, b=10.0.0.2, c=10.0.0.3" })
 	void commonFormatsGiveTheSameHosts(String text) {
 		PastedHosts pasted = PastedHosts.read(text);

@@ -98,6 +98,10 @@ class WordsTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '>', textBlock = """
 			x 10.4.0.21 pgBackRest > x > pgbackrest
+			backup server: shop-bak 10.4.0.21 > shop-bak > pgbackrest
+			Load balancer 2: edge 10.4.0.21 > edge > haproxy
+			witness x 10.4.0.21 > x > etcd
+			PostgreSQL backup: x 10.4.0.21 > x > ?
 			x 10.4.0.21 HAProxy (backup) > x > haproxy
 			x 10.4.0.21 PostgreSQL PgBouncer etcd > x > postgresql+etcd
 			x 10.4.0.21 PostgreSQL Patroni etcd HAProxy PgBouncer Keepalived > x > postgresql+etcd+haproxy

@@ -34,6 +34,9 @@ read_steps() {
 		/^On .*:$/ { on = substr($0, 4, length($0) - 4); gsub(",", "", on) }' "$@"
 }
 
+# The guide asks for a replica from the list of members. A synchronous standby sorts last.
+candidate() { members | grep streaming | sort -t $'\t' -k 4 | tail -n 1 | cut -f 2; }
+
 run_step() { on "$2" "cd ~ops && timeout 600 sh -exc $(printf %q "$(cat "$1")")"; }
 
 # at_once COMMAND HOST...
@@ -59,6 +62,7 @@ if 'backupHostName' in inventory: inventory.update(backupHostSshUser='ops', back
 	! grep -q s3-key "$small/README.md" || (cd "$small" && s3_keys)
 	read_steps "$small/README.md" "$small/OPERATIONS.md"
 	for step in ~/steps/??; do
+		! grep -q ' HOST' "$step" || sed -i "s/ HOST/ $(candidate)/" "$step"
 		case $(cat "$step.on") in
 		'') echo "the README doesn't say where to run $step" >&2; return 1 ;;
 		'your machine') (cd "$small" && sh -ex "$step"); try_mistakes ;;
@@ -100,6 +104,8 @@ repeat_installation() {
 		[ "$(on $host "$processes")" = "$before" ]
 	done
 	says 'differs' on pg1 'cd ~ops && echo >>pg1/etc/patroni_env.conf && ! sh install.sh 2>&1'
+	# That file belongs to root, and would stop the next copy.
+	on pg1 'rm ~ops/pg1/etc/patroni_env.conf'
 }
 
 members() { on pg1 "patronictl -c $config list -f tsv"; }

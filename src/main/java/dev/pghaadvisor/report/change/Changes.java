@@ -18,6 +18,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.TemporaryFiles;
+import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.network.Vip;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
@@ -148,6 +149,9 @@ public final class Changes {
 	}
 
 	private static Optional<Message> sentence(Difference one, SiteChange change) {
+		if (one.what().equals(Built.DESIGN)) {
+			return Optional.of(Message.of("change.design." + one.now()));
+		}
 		boolean added = one.then().equals("-");
 		return (added ? change.now() : change.then()).hosts()
 			.stream()

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.web.input;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -80,6 +81,8 @@ final class PastedRows {
 		List<PastedHost> elsewhere = (joined || second.rows().isEmpty()) ? List.of()
 				: elsewhere(hosts, first.members().size());
 		hosts.removeIf((host) -> elsewhere.stream().anyMatch((other) -> other == host));
+		// An unclear row can still leave, so it must not use up one of etcd's places.
+		hosts.sort(Comparator.comparing(PastedHost::isUnclear));
 		List<HostRow> standby = new ArrayList<>(
 				elsewhere.isEmpty() ? second.members() : rows(second, elsewhere, (count) -> (count == 1 || count == 3)
 						? StandbyHosts.byPosition(this.usual.shape(), count) : byPosition.apply(count)));
@@ -169,8 +172,7 @@ final class PastedRows {
 			PastedHost backup = backups.get(index);
 			this.notes.add(note(backup, index < wanted));
 			if (index == 0) {
-				InventoryFields.OF_BACKUP_HOST.forEach(
-						(field, ofHost) -> this.typed.set(field.id(), backup.fields().getOrDefault(ofHost.id(), "")));
+				HostSheet.setBackupHost(this.typed, backup.fields());
 			}
 			else if (index < wanted) {
 				standby.add(new HostRow(backup.fields(), HostRow.BACKUP));

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.Typed;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.MultiValueMap;
 
@@ -209,7 +208,7 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 	 * Applies a button, whose value is this prefix to add a row, or a row's name to
 	 * remove it.
 	 */
-	SiteRows edited(@Nullable String button) {
+	SiteRows edited(String button) {
 		List<HostRow> old = members();
 		List<HostRow> left = new ArrayList<>(IntStream.range(0, old.size())
 			.filter((index) -> !name(index).equals(button))

@@ -64,7 +64,9 @@ class ChangePageTests {
 		MvcTestResult created = post("create=yes&wanted=" + wanted);
 		assertThat(created).hasStatus(303);
 		assertThat(this.mvc.get().uri(created.getResponse().getHeader("Location"))).bodyText()
-			.contains("Move main to the full design", "prepare.sh --from OLD_DIR", "into a new folder");
+			.contains("Move main to the full design", "prepare.sh --from OLD_DIR", "into a new folder")
+			.contains("Move from the simple design to the full one.")
+			.doesNotContain("simple → full");
 		assertThat(
 				this.mvc.post()
 					.uri("/api/v1/diff")

@@ -48,7 +48,7 @@ class HostTableTests {
 	private static Map<String, String> fields(MvcTestResult page) throws IOException {
 		Map<String, String> fields = new LinkedHashMap<>();
 		Pattern.compile(
-				"<input type=\"text\"[^>]* name=\"(hosts[^\"]+|standby[^\"]+|vip|sshUser|backupHostName)\" value=\"([^\"]*)\"")
+				"<input type=\"text\"[^>]* name=\"(hosts[^\"]+|standby[^\"]+|vip|sshUser|backupHost(?:Name|Address))\" value=\"([^\"]*)\"")
 			.matcher(page.getResponse().getContentAsString())
 			.results()
 			.forEach((field) -> fields.put(field.group(1), field.group(2)));
@@ -68,11 +68,14 @@ class HostTableTests {
 	}
 
 	private MvcTestResult submit(Map<String, String> fields) {
-		return paste("",
-				fields.entrySet()
-					.stream()
-					.flatMap((field) -> Stream.of(field.getKey(), field.getValue()))
-					.toArray(String[]::new));
+		return paste("", pairs(fields));
+	}
+
+	private static String[] pairs(Map<String, String> fields) {
+		return fields.entrySet()
+			.stream()
+			.flatMap((field) -> Stream.of(field.getKey(), field.getValue()))
+			.toArray(String[]::new);
 	}
 
 	private String file(MvcTestResult created, String path) throws IOException {
@@ -186,6 +189,27 @@ class HostTableTests {
 			.containsEntry("hosts[2].roles", "postgresql, etcd")
 			.doesNotContainKey("hosts[3].roles");
 		assertThat(submit(rows)).hasStatus(400).bodyText().contains("Select a role");
+	}
+
+	@Test
+	void anUnclearRowCanBecomeTheBackupHost() throws IOException {
+		MvcTestResult page = paste("a 10.8.0.1\nd 10.8.0.4 Bacula\nb 10.8.0.2\nc 10.8.0.3", "backups", "host");
+		Map<String, String> rows = fields(page);
+		List<String> offered = Pattern.compile("name=\"asBackupHost\" value=\"([^\"]+)\"")
+			.matcher(page.getResponse().getContentAsString())
+			.results()
+			.map((button) -> button.group(1))
+			.toList();
+		assertThat(offered).singleElement().satisfies((row) -> assertThat(rows).containsEntry(row + ".name", "d"));
+
+		rows.putAll(Map.of("asBackupHost", offered.get(0), "backups", "host"));
+		MvcTestResult settled = Forms.post(this.mvc, "/advice/hosts", pairs(rows));
+		assertThat(settled).hasStatusOk().bodyText().doesNotContain("asBackupHost");
+		assertThat(fields(settled)).containsEntry("backupHostName", "d")
+			.containsEntry("backupHostAddress", "10.8.0.4")
+			.containsEntry("hosts[1].name", "b")
+			.containsEntry("hosts[2].roles", "postgresql, etcd")
+			.doesNotContainKey("hosts[3].name");
 	}
 
 	@Test

@@ -169,6 +169,10 @@ class PagesIT extends BrowserTest {
 		assertThat((List<?>) page.locator(".wide")
 			.evaluateAll("(all) => all.filter((e) => e.scrollWidth > e.clientWidth).map((e) => e.ariaLabel)"))
 			.isEmpty();
+		page.navigate("/evidence");
+		assertThat((List<?>) page.locator(".stage:visible .databases > span")
+			.evaluateAll("(all) => all.map((e) => e.scrollWidth - e.clientWidth)")).isNotEmpty()
+			.allMatch(Integer.valueOf(0)::equals);
 		for (String answers : List.of("", "reporting=replica", "host-failures=two")) {
 			page.navigate("/advice?" + answers);
 			assertThat((List<?>) page.locator(".nodes b")

@@ -62,11 +62,19 @@ record HostFields(String name, Message legend, String site, List<FormField> main
 					|| plan.shape().entry() == ClientAccess.KEEPALIVED && !row.isBackup())
 			.map((field) -> input.apply(field, ""))
 			.forEach(more::add);
-		String kind = (site.members().size() == 1 && !row.isBackup()) ? "server" : site.kind(row);
-		return new HostFields(site.name(index), Message.of("row." + site.prefix() + "." + kind, index + 1), place, main,
+		return new HostFields(site.name(index), legend(site, index), place, main,
 				row.isBackup() ? null
 						: reader.field(prefix + StatedRoles.FIELD, Message.of("field.host-roles"), Message.NONE),
 				row.roleIds(), more);
+	}
+
+	private static Message legend(SiteRows site, int index) {
+		HostRow row = site.rows().get(index);
+		if (row.roles().isEmpty() && !site.isSecond()) {
+			return Message.of("row.hosts.open", index + 1);
+		}
+		String kind = (site.members().size() == 1 && !row.isBackup()) ? "server" : site.kind(row);
+		return Message.of("row." + site.prefix() + "." + kind, index + 1);
 	}
 
 	public List<FormField> fields() {

@@ -183,7 +183,10 @@ class HostTableTests {
 	@Test
 	void aRowWithUnclearWordsHasNoRoleUntilTheUserSetsOne() throws IOException {
 		MvcTestResult page = paste("a 10.8.0.1\nb 10.8.0.2\nc 10.8.0.3\nd 10.8.0.4 Icinga", "backups", "host");
-		assertThat(page).hasStatus(400).bodyText().contains("“d Icinga” leaves open what this host runs");
+		assertThat(page).hasStatus(400)
+			.bodyText()
+			.contains("“d Icinga” leaves open what this host runs", "Host 4")
+			.doesNotContain("Database 4");
 		Map<String, String> rows = fields(page);
 		assertThat(rows).containsEntry("hosts[3].name", "d")
 			.containsEntry("hosts[2].roles", "postgresql, etcd")

@@ -213,7 +213,7 @@ CHORES += [database_without_waiting]
 ALONE = [leader_unheard, leader_unlinked, exhausted_connections, database_without_waiting, etcd_without_data]
 LINKS = [leader_unheard, leader_unlinked, one_way_link, broken_link]
 # Matches the words with which a report admits that this fault can stop writes for as long as it lasts.
-ADMISSIONS = {exhausted_connections: "(too many|use up all) connections", slow_link: "A slow link to the replicas"}
+ADMISSIONS = {exhausted_connections: "([Tt]oo many|use up all) connections", slow_link: "A slow link to the replicas"}
 
 
 def draw(seed):

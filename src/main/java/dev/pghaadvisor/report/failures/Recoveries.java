@@ -39,10 +39,8 @@ public final class Recoveries {
 	private static List<Message> notes(Assessment cluster) {
 		List<Message> notes = new ArrayList<>();
 		betweenSites(cluster).stream().limit(1).forEach((key) -> notes.add(Message.of("limit." + key)));
-
-		if (OtherSite.of(cluster.plan()).isPresent()) {
-			notes.add(Message.of("recovery.switch-off-first"));
-		}
+		// No failover ends these outages, so the table's longest times don't cover them.
+		notes.add(Message.of(cluster.plan().synchronous().on() ? "limit.link-or-connections" : "limit.connections"));
 		return notes;
 	}
 
@@ -56,10 +54,6 @@ public final class Recoveries {
 		if (OtherSite.of(cluster.plan()).isEmpty() && !cluster.survival().spansSites()) {
 			keys.add("site");
 		}
-		if (cluster.plan().synchronous().on()) {
-			keys.add("slow-link");
-		}
-		keys.add("connections");
 		keys.add("mistake");
 		return Stream
 			.of(timersAndMode(cluster.plan()).stream(), rareLoss(cluster).stream(),

@@ -41,6 +41,15 @@ class RecoveryTests {
 			});
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			criticality=business | {limit.link-or-connections}
+			criticality=lab | {limit.connections}
+			""")
+	void theOutagesThatNoFailoverEndsAreNamed(String answers, @Worded String note) {
+		assertThat(report(answers).recovery().notes()).map(String::valueOf).contains(note);
+	}
+
 	@Test
 	void aReplicaWithTheVirtualIpHasTheBoundOfTheDetails() {
 		ReportView report = report("criticality=business");

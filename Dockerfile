@@ -2,6 +2,10 @@ FROM debian:trixie-slim AS build
 RUN apt-get update \
 	&& apt-get install -y --no-install-recommends openjdk-25-jdk-headless maven \
 	&& rm -rf /var/lib/apt/lists/*
+# Debian's Maven is too old for the build, so it only fetches a newer one.
+RUN --mount=type=cache,target=/root/.m2/repository,sharing=locked \
+	mvn -B -ntp dependency:copy -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory=/tmp \
+	&& tar -xzf /tmp/apache-maven-*.tar.gz -C /usr/local --strip-components=1
 WORKDIR /build
 COPY pom.xml ./
 COPY .mvn .mvn
@@ -13,7 +17,7 @@ COPY src/lab/records/*.md src/lab/records/
 # These goals replace the "package" phase, which would download libraries for tests that don't run here.
 # Maven's downloads stay in the build cache, so they are fetched once and kept out of the image.
 RUN --mount=type=cache,target=/root/.m2/repository,sharing=locked \
-	MAVEN_OPTS=-XX:TieredStopAtLevel=1 mvn -B -ntp -P'!nullness' compile jar:jar spring-boot:repackage@repackage \
+	MAVEN_OPTS=-XX:TieredStopAtLevel=1 mvn -B -ntp compile jar:jar spring-boot:repackage@repackage \
 	&& mv target/pg-ha-advisor.jar application.jar \
 	&& java -Djarmode=tools -jar application.jar extract --layers --destination layers
 

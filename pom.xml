@@ -16,37 +16,32 @@
 	<description>Recommends a PostgreSQL high-availability design, explains it, and generates a tested bundle.</description>
 
 	<properties>
-		<java.version>17</java.version>
-		<!-- Lets you build with a second JDK without mixing class files. -->
-		<advisor.build.directory>${project.basedir}/target</advisor.build.directory>
+		<java.version>25</java.version>
 		<!-- Tests run for only a few minutes, so JIT optimisation costs more than it saves. -->
-		<argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -Dfile.encoding=UTF-8</argLine>
+		<argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m</argLine>
 		<advisor.tests.excluded>lab | exhaustive</advisor.tests.excluded>
 		<axe.version>4.11.3</axe.version>
-		<!-- Checkstyle 13 needs Java 21. -->
-		<checkstyle.version>12.3.1</checkstyle.version>
+		<checkstyle.version>14.6.0</checkstyle.version>
 		<commonmark.version>0.33.0</commonmark.version>
 		<commons-compress.version>1.28.0</commons-compress.version>
 		<commons-csv.version>1.14.1</commons-csv.version>
-		<commons-io.version>2.20.0</commons-io.version>
+		<commons-io.version>2.22.0</commons-io.version>
 		<commons-net.version>3.13.0</commons-net.version>
-		<bucket4j.version>8.21.0</bucket4j.version>
+		<bucket4j.version>8.24.0</bucket4j.version>
 		<error-prone.version>2.54.0</error-prone.version>
-		<!-- H2 2.5.250 and 2.5.252 can lose synced commits in a crash, because the file's header names the previous
-		     chunk (RandomAccessStore.writeChunk). OnDiskTests shows whether a newer version is safe.
-		     2.4 and 2.5 encode unfinished rows differently under one format number (VersionedValueType), so try a
-		     crashed store before you change this. -->
-		<h2.version>2.4.240</h2.version>
-		<htmx.version>2.0.10</htmx.version>
+		<!-- H2 2.5 can lose synced commits in a crash (OnDiskTests), and 2.4 and 2.5 can't read each other's
+		     unfinished rows (OlderStoreIT). -->
+		<h2.version>2.6.260</h2.version>
+		<htmx.version>2.0.11</htmx.version>
 		<java-diff-utils.version>4.18</java-diff-utils.version>
 		<jte.version>3.2.5</jte.version>
 		<modulith.version>2.1.1</modulith.version>
 		<nullaway.version>0.14.4</nullaway.version>
 		<picocli.version>4.7.7</picocli.version>
 		<pico.version>2.1.1</pico.version>
-		<playwright.version>1.64.0</playwright.version>
+		<playwright.version>1.66.1</playwright.version>
 		<spring-javaformat.version>0.0.48</spring-javaformat.version>
-		<springdoc.version>3.3.1</springdoc.version>
+		<springdoc.version>3.4.0</springdoc.version>
 		<swagger.version>2.2.56</swagger.version>
 	</properties>
 
@@ -281,7 +276,6 @@
 	</dependencies>
 
 	<build>
-		<directory>${advisor.build.directory}</directory>
 		<!-- Released commands use this path. -->
 		<finalName>pg-ha-advisor</finalName>
 		<resources>
@@ -356,6 +350,30 @@
 			</plugins>
 		</pluginManagement>
 		<plugins>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-enforcer-plugin</artifactId>
+				<executions>
+					<execution>
+						<id>tools</id>
+						<goals>
+							<goal>enforce</goal>
+						</goals>
+						<configuration>
+							<rules>
+								<requireJavaVersion>
+									<version>25</version>
+									<message>Install Java 25 or later, and point JAVA_HOME to it.</message>
+								</requireJavaVersion>
+								<requireMavenVersion>
+									<version>3.10</version>
+									<message>Install Maven 3.10 or later: https://maven.apache.org/install.html</message>
+								</requireMavenVersion>
+							</rules>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
 			<!-- .ci/lint checks the format. -->
 			<plugin>
 				<groupId>io.spring.javaformat</groupId>
@@ -582,12 +600,10 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- Error Prone and NullAway do not run on Java 17, the project's source level. -->
+			<!-- .ci/run compiles once more with this profile, because the check would slow down every build. -->
 			<id>nullness</id>
-			<activation>
-				<jdk>[22,)</jdk>
-			</activation>
 			<build>
+				<directory>target/nullness</directory>
 				<plugins>
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>

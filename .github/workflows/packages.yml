@@ -22,7 +22,13 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
           cache: maven
+      - name: Install Maven 3.10
+        working-directory: ${{ runner.temp }}
+        run: |
+          mvn -B -ntp dependency:copy -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory=.
+          tar -xzf apache-maven-*.tar.gz
+          realpath apache-maven-*/bin >>"$GITHUB_PATH"
       - run: mvn -B -ntp -Dmaven.test.skip package
       - run: sudo env "PATH=$PATH" .ci/packages ${{ matrix.platform }} ${{ matrix.image }}

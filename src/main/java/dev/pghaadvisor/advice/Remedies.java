@@ -1,7 +1,6 @@
 package dev.pghaadvisor.advice;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -156,7 +155,7 @@ final class Remedies {
 
 	private static Map<String, String> pulled(Map<String, List<String>> levers) {
 		Map<String, String> change = new HashMap<>();
-		levers.forEach((id, options) -> change.put(id, options.get(options.size() - 1)));
+		levers.forEach((id, options) -> change.put(id, options.getLast()));
 		return change;
 	}
 
@@ -214,8 +213,7 @@ final class Remedies {
 		if (trial(change, layout).filter(good).isEmpty()) {
 			return Optional.empty();
 		}
-		List<Map.Entry<String, List<String>>> dearestFirst = new ArrayList<>(levers.entrySet());
-		Collections.reverse(dearestFirst);
+		List<Map.Entry<String, List<String>>> dearestFirst = List.copyOf(levers.entrySet()).reversed();
 		for (Map.Entry<String, List<String>> lever : dearestFirst) {
 			change.remove(lever.getKey());
 			Iterator<String> options = lever.getValue().iterator();
@@ -281,11 +279,11 @@ final class Remedies {
 	/** Names the strictest answer that this cluster meets. */
 	private Remedy lowered(String question, AskedCluster layout, Predicate<Trial> meets) {
 		Question asked = this.book.questionnaire().question(question);
-		List<Option> laxer = new ArrayList<>(asked.options()
+		List<Option> laxer = asked.options()
 			.stream()
 			.takeWhile((option) -> asked.kind() == Question.Kind.DEMAND && !this.answers.is(question, option.id()))
-			.toList());
-		Collections.reverse(laxer);
+			.toList()
+			.reversed();
 		return laxer.stream()
 			.flatMap((option) -> loosened(question, option.id()))
 			.filter((change) -> trial(change, layout).filter(meets.and(Trial::isSound)).isPresent())

@@ -251,7 +251,7 @@ public record Cluster(ClusterPlan plan, List<Component> components, List<HostFil
 	/** The etcd member that the README uses as an example. */
 	public Member lastEtcd() {
 		List<Member> members = view().members(Role.ETCD);
-		return members.get(members.size() - 1);
+		return members.getLast();
 	}
 
 	public EntryPoint entryPoint() {

@@ -33,16 +33,13 @@ final class Refusal extends RuntimeException {
 
 	/** Java's messages for the common errors only contain the path. */
 	static String cause(IOException ex) {
-		if (ex instanceof NoSuchFileException) {
-			return "No such file or folder";
-		}
-		if (ex instanceof AccessDeniedException) {
-			return "Permission denied";
-		}
-		if (ex instanceof FileAlreadyExistsException existing) {
-			return existing.getFile() + " isn't a folder";
-		}
-		return String.valueOf((ex instanceof FileSystemException failed) ? failed.getReason() : ex.getMessage());
+		return switch (ex) {
+			case NoSuchFileException _ -> "No such file or folder";
+			case AccessDeniedException _ -> "Permission denied";
+			case FileAlreadyExistsException existing -> existing.getFile() + " isn't a folder";
+			case FileSystemException failed -> String.valueOf(failed.getReason());
+			default -> String.valueOf(ex.getMessage());
+		};
 	}
 
 	int exitCode() {

@@ -32,7 +32,7 @@ public final class TemporaryFiles {
 			.mapToLong((setting) -> Long.parseLong(setting.value()))
 			.reduce(DEFAULT_WORKERS, Math::max);
 		long spareGb = Disk.dataGb(plan) - plan.databaseGb();
-		return Math.max(1, Math.min(MOST_GB, spareGb / 2 / (workers + 1))) + "GB";
+		return Math.clamp(spareGb / 2 / (workers + 1), 1, MOST_GB) + "GB";
 	}
 
 }

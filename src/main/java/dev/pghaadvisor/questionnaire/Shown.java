@@ -48,19 +48,14 @@ public final class Shown {
 
 	/** Describes the type of a JSON value. */
 	public static Message kind(@Nullable Object given) {
-		if (given == null) {
-			return Message.plain("null");
-		}
-		if (given instanceof String text) {
-			return Message.of("input.kind.text", of(text));
-		}
-		if (given instanceof Number number) {
-			return Message.of("input.kind.number", of(number.toString()));
-		}
-		if (given instanceof Boolean) {
-			return Message.of("input.kind.boolean");
-		}
-		return Message.of((given instanceof List<?>) ? "input.kind.list" : "input.kind.object");
+		return switch (given) {
+			case null -> Message.plain("null");
+			case String text -> Message.of("input.kind.text", of(text));
+			case Number number -> Message.of("input.kind.number", of(number.toString()));
+			case Boolean _ -> Message.of("input.kind.boolean");
+			case List<?> _ -> Message.of("input.kind.list");
+			default -> Message.of("input.kind.object");
+		};
 	}
 
 }

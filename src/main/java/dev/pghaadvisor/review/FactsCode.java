@@ -62,7 +62,7 @@ public final class FactsCode {
 			.map((roles) -> String.valueOf(bits(Nodes.ASSIGNED, roles)))
 			.collect(Collectors.joining())
 				+ LongStream.concat(numbers, checks)
-					.mapToObj((number) -> "-" + Math.max(0, Math.min(LARGEST, number)))
+					.mapToObj((number) -> "-" + Math.clamp(number, 0, LARGEST))
 					.collect(Collectors.joining());
 	}
 

@@ -54,8 +54,7 @@ record Patcher(List<Upload> files, Versions versions, Reading before) {
 			}
 		}
 		// If fixes conflict, the less urgent ones stay advice.
-		for (List<String> ids = new ArrayList<>(fixes.keySet()); ids.size() > 1; fixes
-			.remove(ids.remove(ids.size() - 1))) {
+		for (List<String> ids = new ArrayList<>(fixes.keySet()); ids.size() > 1; fixes.remove(ids.removeLast())) {
 			Optional<Patch.Fix> all = verified(Change.all(ids.stream().map(changes::get).toList()), fixes.keySet());
 			if (all.isPresent()) {
 				return new Patch(fixes, all.get(), complete);

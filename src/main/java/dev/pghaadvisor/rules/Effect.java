@@ -51,9 +51,13 @@ public sealed interface Effect {
 
 	/** The design that the effect argues for, if any. */
 	default Optional<Design> side() {
-		return (this instanceof Favour favour) ? Optional.of(favour.design())
-				: (this instanceof RequireFull) ? Optional.of(Design.FULL) : Optional.of(Design.SIMPLE)
-					.filter((simple) -> this instanceof SimpleSuffices || this instanceof ManualFailover);
+		return switch (this) {
+			case Favour favour -> Optional.of(favour.design());
+			case RequireFull _ -> Optional.of(Design.FULL);
+			case SimpleSuffices _ -> Optional.of(Design.SIMPLE);
+			case ManualFailover _ -> Optional.of(Design.SIMPLE);
+			default -> Optional.empty();
+		};
 	}
 
 	/** Returns whether the effect influences the choice of design. */

@@ -33,10 +33,7 @@ class StoreFailure extends AbstractFailureAnalyzer<SQLException> {
 				analysis("The store's file or folder isn't writable, or the file isn't a store.",
 						"Grant write access to the user that runs the advisor, or free up disk space.", cause);
 			case CORRUPT, 50000 -> analysis("The store's file can't be read.",
-					"If release 2027.1.1 or an earlier one has used this store, it is probably intact. "
-							+ "Export it with H2 2.5.252 and import it again: see 'Convert an older store' in docs/upgrade.md. "
-							+ "Otherwise, restore the file from a backup, or move it aside to start with an empty store.",
-					cause);
+					"Restore the file from a backup, or move it aside to start with an empty store.", cause);
 			case 90146 -> analysis("The source store for the migration doesn't exist.",
 					"Set advisor.reports.move-from to the store's path without the .mv.db extension.", cause);
 			default -> analyzeState(cause);

@@ -64,7 +64,7 @@ public record Message(String key, List<Object> arguments, @Nullable String writt
 
 	/** Lists at least one item, as in A, B and C. */
 	public static Message listed(List<Message> items) {
-		Message last = items.get(items.size() - 1);
+		Message last = items.getLast();
 		return (items.size() == 1) ? last : of("effect.both", joined(", ", items.subList(0, items.size() - 1)), last);
 	}
 

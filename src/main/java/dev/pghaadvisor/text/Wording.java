@@ -21,16 +21,13 @@ public record Wording(Medium medium, Locale locale, Predicate<Message> translate
 
 	/** Leaves numbers and dates to the formats in the message's pattern. */
 	private Object worded(Object value) {
-		if (value instanceof Message message) {
-			return worded(message);
-		}
-		if (value instanceof Marked marked) {
-			return new Wording(Medium.MARKED_PAGE, this.locale, this.translated).of(marked.sentence());
-		}
-		if (value instanceof Joined joined) {
-			return joined.parts().stream().map(this::of).collect(Collectors.joining(joined.separator()));
-		}
-		return (value instanceof Decimal decimal) ? decimal.in(this.locale) : value;
+		return switch (value) {
+			case Message message -> worded(message);
+			case Marked marked -> new Wording(Medium.MARKED_PAGE, this.locale, this.translated).of(marked.sentence());
+			case Joined joined -> joined.parts().stream().map(this::of).collect(Collectors.joining(joined.separator()));
+			case Decimal decimal -> decimal.in(this.locale);
+			default -> value;
+		};
 	}
 
 	private String worded(Message message) {

@@ -188,7 +188,7 @@ class DesignClaimsTests {
 	void everyReplayEndsWithALeaderThatClientsReach(RecordedFailure failure) {
 		assertThat(Replays.setups(failure)).flatMap((setup) -> Replays.of(failure, setup).sides())
 			.allSatisfy((side) -> {
-				Replay.Phase last = side.phases().get(side.phases().size() - 1);
+				Replay.Phase last = side.phases().getLast();
 				assertThat(last.leader()).isNotEqualTo(side.failed());
 				assertThat(new ReplayChart(Replays.of(failure, RecordedSetup.SHARED_HOSTS)).toLeader(side, last))
 					.isNotEmpty();

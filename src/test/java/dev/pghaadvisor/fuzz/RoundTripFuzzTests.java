@@ -209,7 +209,7 @@ class RoundTripFuzzTests {
 		return Stream.of(Stream.of("for", variable, "in"), words)
 			.flatMap((all) -> all)
 			.collect(Collectors.collectingAndThen(Collectors.toList(), (line) -> {
-				line.set(line.size() - 1, line.get(line.size() - 1) + ";");
+				line.set(line.size() - 1, line.getLast() + ";");
 				line.add("do");
 				return line;
 			}));

@@ -198,7 +198,7 @@ record ValidRequest(Map<String, String> answers, Map<String, Object> inventory) 
 					.forEach(words::add);
 				if (words.size() == 1) {
 					databases.add(accepted((text) -> databases.contains(text) ? null : text, () -> sqlName(63)));
-					words.add(databases.get(databases.size() - 1) + "=owner");
+					words.add(databases.getLast() + "=owner");
 				}
 				words.addAll(networks(0));
 				roles.add(String.join(" ", words));

@@ -73,7 +73,7 @@ class EverySentenceTests {
 		List<Integer> words = sweep.stream().map(PageText::words).sorted().toList();
 		long sentences = sweep.stream().flatMap((page) -> page.visibleSentences().stream()).distinct().count();
 		System.out.printf("%d reports have %d distinct sentences, a median of %d words and at most %d%n", sweep.size(),
-				sentences, words.get(words.size() / 2), words.get(words.size() - 1));
+				sentences, words.get(words.size() / 2), words.getLast());
 		assertThat(words.get(words.size() / 2)).isLessThanOrEqualTo(950);
 		assertThat(sweep).filteredOn((page) -> page.words() > 1250)
 			.map((page) -> page.words() + " words for " + page.query())

@@ -1,79 +1,95 @@
 package dev.pghaadvisor.store;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 
 import javax.sql.DataSource;
 
 import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.support.Cache;
 import dev.pghaadvisor.support.Command;
 import dev.pghaadvisor.support.Exhaustive;
-import dev.pghaadvisor.support.OlderStore;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
 import dev.pghaadvisor.support.TimeLimited;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatException;
 
-/** Follows docs/upgrade.md with a store in which an earlier release has crashed. */
+/** Opens stores in which the H2 of an earlier release has crashed. */
 @Exhaustive
 @TimeLimited
 @Requires(Requirement.HOST_SHELL)
-@ExtendWith(OutputCaptureExtension.class)
 class OlderStoreIT {
 
-	@Test
-	void theDocumentedCommandsKeepTheReportsAndTheOriginal(@TempDir Path folder, CapturedOutput output)
-			throws IOException {
-		String option = "--advisor.data=" + folder.resolve("data/advisor");
+	/** The delay keeps H2's background writer from racing with the crash. */
+	private static final String URL = "jdbc:h2:./crashed;WRITE_DELAY=600000";
+
+	/** Leaves new, changed and deleted rows unfinished. */
+	private static final String CRASH = """
+			runscript from 'all.sql';
+			insert into artifact select 'a' || x, repeat('z', 500000) from system_range(1, 2);
+			set autocommit off;
+			insert into artifact select 'unfinished' || x, repeat('z', 300) from system_range(1, 200);
+			update artifact set bytes = X'00' where sha256 <> 'a1';
+			delete from report;
+			checkpoint sync;
+			shutdown immediately;
+			""";
+
+	@ParameterizedTest
+	@ValueSource(strings = { "2.4.240", "2.5.252" })
+	void committedRowsSurviveAndUnfinishedOnesGo(String version, @TempDir Path folder) {
 		String token;
 		Map<String, byte[]> files;
-		try (ConfigurableApplicationContext advisor = StoreOnly.run(option)) {
+		int artifacts;
+		try (ConfigurableApplicationContext advisor = StoreOnly.run("--advisor.data=" + folder.resolve("first"))) {
 			token = advisor.getBean(Reports.class).create(Recommendations.simple(), true).token();
 			files = files(advisor, token);
+			artifacts = artifactsWhere(advisor, "true") + 2;
+			sql(advisor).sql("script to '" + folder.resolve("all.sql") + "'").query().listOfRows();
 		}
-		OlderStore.crashIn(folder);
-		byte[] original = Files.readAllBytes(folder.resolve("data/advisor.mv.db"));
-		assertThatException().isThrownBy(() -> StoreOnly.run(option).close());
-		assertThat(output).contains("'Convert an older store' in docs/upgrade.md");
 
-		Path jar = Path.of(System.getProperty("advisor.jar"));
-		Files.copy(jar, folder.resolve(jar.getFileName()));
-		Command convert = Command.of("sh", "-c", OlderStore.documented("mkdir data/convert")).in(folder).within(600);
-		convert.run().orThrow();
-		assertThat(convert.run().text()).as("a second run").contains("original.mv.db", "exists");
+		Command
+			.of("java", "-cp", jar(version), "org.h2.tools.Shell", "-url", URL, "-user", "sa", "-password", "", "-sql",
+					CRASH)
+			.in(folder)
+			.run()
+			.orThrow();
+		assertThat(folder.resolve("crashed.mv.db")).content(StandardCharsets.ISO_8859_1).contains("unfinished200");
 
-		try (ConfigurableApplicationContext advisor = StoreOnly.run(option)) {
+		try (ConfigurableApplicationContext advisor = StoreOnly.run("--advisor.data=" + folder.resolve("crashed"))) {
 			assertThat(files(advisor, token)).isNotEmpty().containsExactlyInAnyOrderEntriesOf(files);
+			assertThat(artifactsWhere(advisor, "octet_length(bytes) > 1")).as("in the table").isEqualTo(artifacts);
+			assertThat(artifactsWhere(advisor, "sha256 > ''")).as("in its primary key").isEqualTo(artifacts);
 		}
-		assertThat(folder.resolve("data/original.mv.db")).hasBinaryContent(original);
 	}
 
-	/** After rows this large, H2 misreads the key's page without an error. */
-	@Test
-	void aStoreWhoseKeyMissesZipsIsRefusedAndUnchanged(@TempDir Path folder, CapturedOutput output) throws IOException {
-		String option = "--advisor.data=" + folder.resolve("data/advisor");
-		try (ConfigurableApplicationContext advisor = StoreOnly.run(option)) {
-			JdbcClient.create(advisor.getBean(DataSource.class))
-				.sql("insert into artifact select 'a' || x, repeat('z', 500000) from system_range(1, 2)")
-				.update();
-		}
-		OlderStore.crashIn(folder);
-		byte[] original = Files.readAllBytes(folder.resolve("data/advisor.mv.db"));
-		assertThatException().isThrownBy(() -> StoreOnly.run(option).close());
-		assertThat(output).contains("artifact and its primary key have different rows", "'Convert an older store'");
-		assertThat(folder.resolve("data/advisor.mv.db")).hasBinaryContent(original);
+	private static String jar(String version) {
+		return Cache.ofThisUser()
+			.folder("h2-" + version,
+					(target) -> Command
+						.of("mvn", "-B", "-q", "dependency:copy", "-Dartifact=com.h2database:h2:" + version,
+								"-DoutputDirectory=" + target)
+						.within(600)
+						.run()
+						.orThrow())
+			.resolve("h2-" + version + ".jar")
+			.toString();
+	}
+
+	private static int artifactsWhere(ConfigurableApplicationContext advisor, String condition) {
+		return sql(advisor).sql("select count(*) from artifact where " + condition).query(Integer.class).single();
+	}
+
+	private static JdbcClient sql(ConfigurableApplicationContext advisor) {
+		return JdbcClient.create(advisor.getBean(DataSource.class));
 	}
 
 	private static Map<String, byte[]> files(ConfigurableApplicationContext advisor, String token) {

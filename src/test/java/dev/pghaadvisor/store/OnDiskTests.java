@@ -27,11 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -133,21 +130,6 @@ class OnDiskTests {
 				}
 			}
 		}
-	}
-
-	@Test
-	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows can't copy a locked file")
-	@ExtendWith(OutputCaptureExtension.class)
-	void onlyTheCheckAfterACrashIsLogged(@TempDir Path folder, CapturedOutput log) throws IOException {
-		try (SingleConnectionDataSource running = new SingleConnectionDataSource(
-				"jdbc:h2:" + folder.resolve("closed") + ";WRITE_DELAY=0", "sa", "", true)) {
-			JdbcClient.create(running).sql("create table other (id int)").update();
-			Files.copy(folder.resolve("closed.mv.db"), folder.resolve("crashed.mv.db"));
-		}
-		ReadableStore.require(folder.resolve("closed").toString());
-		assertThat(log.getOut()).doesNotContain("wasn't closed normally");
-		ReadableStore.require(folder.resolve("crashed").toString());
-		assertThat(log.getOut()).contains("wasn't closed normally");
 	}
 
 	/** Lets H2 reuse space at once, instead of after 45 s. */

@@ -3,6 +3,7 @@ package dev.pghaadvisor.store;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -46,8 +47,20 @@ class StoreFailureTests {
 	void reportsACorruptFile(@TempDir Path folder, CapturedOutput output) throws IOException {
 		Files.write(folder.resolve("store.mv.db"), "no database at all".repeat(1000).getBytes());
 		start(folder.resolve("store").toString());
-		assertThat(output).containsSubsequence("The store's file can't be read", "Convert an older store",
-				"restore the file from a backup");
+		assertThat(output).containsSubsequence("The store's file can't be read", "Restore the file from a backup");
+	}
+
+	@Test
+	void leavesADamagedStoreUnchanged(@TempDir Path folder, CapturedOutput output) throws Exception {
+		Path file = folder.resolve("store.mv.db");
+		StoreOnly.run("--advisor.data=" + folder.resolve("store")).close();
+		// Overwrites the type of the value that holds a table's definition.
+		String damaged = Files.readString(file, StandardCharsets.ISO_8859_1)
+			.replaceAll("(?s)...(CREATE CACHED TABLE)", "\1\1\1$1");
+		Files.writeString(file, damaged, StandardCharsets.ISO_8859_1);
+		start(folder.resolve("store").toString());
+		assertThat(output).contains("The store's file can't be read");
+		assertThat(file).hasBinaryContent(damaged.getBytes(StandardCharsets.ISO_8859_1));
 	}
 
 	@Test

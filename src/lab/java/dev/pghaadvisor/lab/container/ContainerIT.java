@@ -71,7 +71,7 @@ class ContainerIT {
 	void applicationUpdateChangesOnlyASmallLayer() {
 		List<Long> layers = image.layers();
 		long dependencies = layers.get(2);
-		long application = layers.get(layers.size() - 1);
+		long application = layers.getLast();
 		assertThat(dependencies).isGreaterThan(20_000_000);
 		assertThat(application).isBetween(100_000L, dependencies / 10);
 	}

@@ -19,7 +19,6 @@ import dev.pghaadvisor.lab.client.JdbcProbe;
 import dev.pghaadvisor.lab.deploy.Download;
 import dev.pghaadvisor.lab.suite.RunRecorder;
 import dev.pghaadvisor.support.Cache;
-import dev.pghaadvisor.support.OlderStore;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
 import dev.pghaadvisor.support.WorkingTree;
@@ -179,23 +178,6 @@ class DemoIT {
 				%s -o kept.zip 127.0.0.1:8080/r/%s/bundle.zip
 				timeout 90 sh -c 'until docker ps | grep -F "(healthy)"; do sleep 1; done'
 				unzip -l kept.zip""".formatted(run, curl, token)).run().orThrow()).contains("site.yml");
-
-		docker.typed(sources, "docker stop advisor; docker cp advisor:/data data").run().orThrow();
-		OlderStore.crashIn(sources);
-		docker
-			.typed(sources,
-					"""
-							docker run --rm -i -v advisor:/data --entrypoint sh pg-ha-advisor -c 'cat >/data/advisor.mv.db' <data/advisor.mv.db
-							docker start advisor
-							timeout 180 sh -c 'until docker logs advisor | grep "Convert an older store"; do sleep 1; done'
-							%s
-							%s -o converted.zip 127.0.0.1:8080/r/%s/bundle.zip
-							cmp kept.zip converted.zip
-							docker exec advisor cat /data/original.mv.db | cmp - data/advisor.mv.db
-							"""
-						.formatted(OlderStore.documented("docker stop advisor"), curl, token))
-			.run()
-			.orThrow();
 	}
 
 	private RunningDemo download(Map<String, String> answers) throws IOException {

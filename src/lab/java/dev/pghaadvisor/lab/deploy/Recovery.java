@@ -28,7 +28,7 @@ public final class Recovery {
 	/** Destroys the last etcd member's host and replaces it as the README describes. */
 	void replaceHost(ClusterPlan plan) {
 		List<Host> members = plan.with(Role.ETCD);
-		Host lost = members.get(members.size() - 1);
+		Host lost = members.getLast();
 		String name = lost.name().toString();
 		String address = lost.address().toString();
 

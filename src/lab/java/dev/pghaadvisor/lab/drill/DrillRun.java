@@ -62,7 +62,7 @@ public record DrillRun(int number, List<String> targets, double phase, double re
 			.mapToLong(Attempt::number)
 			.min()
 			.orElseThrow();
-		double ended = attempts.get(attempts.size() - 1).ended();
+		double ended = attempts.getLast().ended();
 		Observation observation = new Observation(fault, repaired, ended,
 				Stream.concat(attempts.stream(), waited.stream()).toList(), stage.cluster().seen(),
 				stage.cluster().rows(from));

@@ -47,7 +47,7 @@ class DrillTests {
 		Drill drill = Drill.held(name);
 		assertThat(drill.runs()).isEqualTo(1);
 		assertThat(drill.promises()).contains(Promise.NO_LOSS, Promise.ONE_WRITABLE);
-		assertThat(drill.steps().get(drill.steps().size() - 1)).isInstanceOfSatisfying(Step.Await.class,
+		assertThat(drill.steps().getLast()).isInstanceOfSatisfying(Step.Await.class,
 				(await) -> assertThat(await.condition()).isEqualTo(Step.Condition.HEALTHY));
 	}
 

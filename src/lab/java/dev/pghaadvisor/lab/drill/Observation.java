@@ -246,7 +246,7 @@ public record Observation(double fault, double repaired, double ended, List<Atte
 		for (double time : times) {
 			DesignRecording.Moment next = new DesignRecording.Moment(Lane.hundredths(time - this.fault),
 					hosts(time, Watch.Seen::leads), hosts(time, Watch.Seen::address));
-			DesignRecording.Moment last = moments.isEmpty() ? null : moments.get(moments.size() - 1);
+			DesignRecording.Moment last = moments.isEmpty() ? null : moments.getLast();
 			if (last == null || !last.leaders().equals(next.leaders()) || !last.vip().equals(next.vip())) {
 				moments.add(next);
 			}

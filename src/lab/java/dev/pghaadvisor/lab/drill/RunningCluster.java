@@ -112,7 +112,7 @@ public final class RunningCluster {
 	Optional<String> holder() {
 		for (Map.Entry<String, List<Watch.Seen>> each : seen().entrySet()) {
 			List<Watch.Seen> seen = each.getValue();
-			if (!seen.isEmpty() && seen.get(seen.size() - 1).address()) {
+			if (!seen.isEmpty() && seen.getLast().address()) {
 				return Optional.of(each.getKey());
 			}
 		}

@@ -61,12 +61,12 @@ public record Lane(List<Stretch> stretches) {
 		List<Stretch> joined = new ArrayList<>();
 		for (Stretch stretch : stretches) {
 			Stretch rounded = new Stretch(stretch.state(), Lane.hundredths(stretch.until()));
-			Stretch before = joined.isEmpty() ? null : joined.get(joined.size() - 1);
+			Stretch before = joined.isEmpty() ? null : joined.getLast();
 			if (before != null && rounded.until() <= before.until()) {
 				continue;
 			}
 			if (before != null && before.state() == rounded.state()) {
-				joined.remove(joined.size() - 1);
+				joined.removeLast();
 			}
 			joined.add(rounded);
 		}

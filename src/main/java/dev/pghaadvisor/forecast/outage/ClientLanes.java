@@ -115,7 +115,7 @@ final class ClientLanes {
 		else if (this.full && SILENT.contains(this.scenario)) {
 			stretches.add(new Stretch(ClientState.HANGS, Math.min(end, MARKED_DOWN)));
 		}
-		if (stretches.isEmpty() || stretches.get(stretches.size() - 1).until() < end) {
+		if (stretches.isEmpty() || stretches.getLast().until() < end) {
 			stretches.add(new Stretch(mostly, end));
 		}
 		stretches.add(new Stretch(ClientState.WORKS, FOR_GOOD));

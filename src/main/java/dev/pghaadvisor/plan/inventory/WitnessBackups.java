@@ -73,7 +73,7 @@ public final class WitnessBackups {
 			return inventory;
 		}
 		named.filter((index) -> !fit.contains(index)).ifPresent((index) -> refuse(errors, "backups.shared-host"));
-		HostEntry witness = inventory.hosts().get(named.filter(fit::contains).orElse(fit.get(fit.size() - 1)));
+		HostEntry witness = inventory.hosts().get(named.filter(fit::contains).orElse(fit.getLast()));
 		Map<InventoryField<?>, Object> values = new HashMap<>(inventory.values());
 		InventoryFields.OF_BACKUP_HOST
 			.forEach((field, ofHost) -> values.compute(field, (key, old) -> witness.find(ofHost)));

@@ -26,7 +26,7 @@ public record HaproxyTimers(int interMs, int fastInterMs, int downInterMs, int f
 	 */
 	public static HaproxyTimers of(PatroniTimers patroni) {
 		int timeout = (patroni.earliestTakeover() - 2) / FALL;
-		return new HaproxyTimers(1000, 150, 1000, FALL, 1, 1000 * Math.max(1, Math.min(TIMEOUT, timeout)));
+		return new HaproxyTimers(1000, 150, 1000, FALL, 1, 1000 * Math.clamp(timeout, 1, TIMEOUT));
 	}
 
 	/** The maximum time it takes to mark a dead server down, in seconds. */

@@ -31,8 +31,7 @@ public record KeepalivedTimers(double advertInterval, int interval, int timeout,
 	 */
 	public static KeepalivedTimers of(Design design, PatroniTimers patroni) {
 		int timeout = (patroni.earliestTakeover() - 2) / patience(FALL);
-		return new KeepalivedTimers((design == Design.FULL) ? 1 : 0.3, 1, Math.max(1, Math.min(TIMEOUT, timeout)), FALL,
-				1);
+		return new KeepalivedTimers((design == Design.FULL) ? 1 : 0.3, 1, Math.clamp(timeout, 1, TIMEOUT), FALL, 1);
 	}
 
 	/**

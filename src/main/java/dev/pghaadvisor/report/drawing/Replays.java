@@ -148,7 +148,7 @@ public final class Replays {
 				new Replay.Phase(0, first(before.leaders(), failed), first(before.vip(), off),
 						Message.of("replay.event." + failure.id(), failed))));
 		for (DesignRecording.Moment moment : take.moments()) {
-			Replay.Phase last = phases.get(phases.size() - 1);
+			Replay.Phase last = phases.getLast();
 			String leader = first(moment.leaders(), failed);
 			// A host that is cut off keeps the VIP for a while, but clients follow the
 			// newer announcement.

@@ -52,7 +52,7 @@ public final class Offers {
 			}
 		}
 		for (List<Verdict> verdicts : shared.values()) {
-			Verdict last = verdicts.get(verdicts.size() - 1);
+			Verdict last = verdicts.getLast();
 			Offer offer = remedyFor(verdicts, last);
 			this.byPart.put(last, offer);
 			this.remedies.add(offer);

@@ -244,13 +244,11 @@ final class DecisionEffects {
 	}
 
 	private static String questionBehind(Cause cause) {
-		if (cause instanceof Cause.ByNeed need) {
-			return need.question();
-		}
-		if (cause instanceof Cause.ByRule by) {
-			return by.rule().answers().keySet().stream().findFirst().orElse("hosts");
-		}
-		return "hosts";
+		return switch (cause) {
+			case Cause.ByNeed need -> need.question();
+			case Cause.ByRule by -> by.rule().answers().keySet().stream().findFirst().orElse("hosts");
+			default -> "hosts";
+		};
 	}
 
 	private void secondSite(PlanDecision decision) {

@@ -121,7 +121,7 @@ final class AccessChecks {
 				|| !user.matches("\\w{1,63}") || !list.login().at("password").isSet()) {
 			return Change.NONE;
 		}
-		Line last = list.lines().get(list.lines().size() - 1).line();
+		Line last = list.lines().getLast().line();
 		return Change.of(Edit.insert(Edit.Position.AFTER, last, last,
 				HbaCorrections.rule(setup, list.file(), "replication " + user + " " + member.host() + "/32")));
 	}

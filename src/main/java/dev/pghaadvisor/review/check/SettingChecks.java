@@ -281,7 +281,7 @@ final class SettingChecks {
 
 	/** Keeps the election timeout if it can, because that decides the outage. */
 	private static String timers(EtcdFile file) {
-		long election = Math.max(1000, Math.min(50_000, file.at("election-timeout").number(1000)));
+		long election = Math.clamp(file.at("election-timeout").number(1000), 1000, 50_000);
 		return EtcdChecks.write(file, "heartbeat-interval", String.valueOf(election / 10)) + "\n"
 				+ EtcdChecks.write(file, "election-timeout", String.valueOf(election));
 	}

@@ -47,7 +47,7 @@ public record Block(Directive directive, List<Block> children) {
 					suspect = (unpaired.or(suspect) == Line.NONE) ? open.element().misplaced(opens, line) : suspect;
 					List<Block> siblings = open.element().children;
 					if (opens && !siblings.isEmpty()) {
-						open.push(siblings.get(siblings.size() - 1));
+						open.push(siblings.getLast());
 					}
 					else if (!opens && open.size() > 1) {
 						open.pop();
@@ -97,7 +97,7 @@ public record Block(Directive directive, List<Block> children) {
 
 	public Block block(String keyword) {
 		List<Block> all = all(keyword);
-		return all.isEmpty() ? ABSENT : all.get(all.size() - 1);
+		return all.isEmpty() ? ABSENT : all.getLast();
 	}
 
 	public Directive get(String keyword) {

@@ -119,19 +119,15 @@ final class Clusters {
 	}
 
 	private static Set<Address> endpoints(Object value) {
-		Stream<Address> all = Stream.empty();
-		if (value instanceof Proxy proxy) {
-			all = proxy.servers()
+		Stream<Address> all = switch (value) {
+			case Proxy proxy -> proxy.servers()
 				.stream()
 				.flatMap((one) -> Stream.of(one.address(), new Address(one.address().host(), proxy.checkPort(one))));
-		}
-		else if (value instanceof EtcdFile etcd) {
-			all = Stream.concat(etcd.peers().stream().map(Address::of),
+			case EtcdFile etcd -> Stream.concat(etcd.peers().stream().map(Address::of),
 					etcd.at("advertise-client-urls").addresses().stream());
-		}
-		else if (value instanceof MemberList list) {
-			all = list.rows().stream().map((row) -> row.address().orPort("5432"));
-		}
+			case MemberList list -> list.rows().stream().map((row) -> row.address().orPort("5432"));
+			default -> Stream.empty();
+		};
 		return all.limit(Upload.MAX_PARTS).collect(Collectors.toSet());
 	}
 

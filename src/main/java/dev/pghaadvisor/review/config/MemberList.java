@@ -76,7 +76,7 @@ public record MemberList(Line header, List<Row> rows, Line maintenance, boolean 
 			}
 			else if (!rows.isEmpty()) {
 				// Tags continue on the next rows.
-				rows.set(rows.size() - 1, rows.get(rows.size() - 1).tagged(cell.apply("tags")));
+				rows.set(rows.size() - 1, rows.getLast().tagged(cell.apply("tags")));
 			}
 		}
 		return new MemberList(header, rows, maintenance, passage.fragment());

@@ -82,7 +82,7 @@ public final class Proxy {
 		}
 
 		private int count(String keyword, int usual) {
-			return (int) Math.max(1, Math.min(100, option(keyword).number(usual)));
+			return (int) Math.clamp(option(keyword).number(usual), 1, 100);
 		}
 
 		private static int milliseconds(double seconds) {
@@ -200,8 +200,7 @@ public final class Proxy {
 
 	/** The name of the section whose checks the last server uses, or empty. */
 	public String tracked() {
-		return this.servers.isEmpty() ? ""
-				: this.servers.get(this.servers.size() - 1).option("track").last().split("/", 2)[0];
+		return this.servers.isEmpty() ? "" : this.servers.getLast().option("track").last().split("/", 2)[0];
 	}
 
 	public List<Proxy> frontends() {

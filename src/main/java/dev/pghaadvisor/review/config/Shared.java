@@ -46,7 +46,7 @@ public record Shared(Entry root, boolean live, boolean whole) {
 	}
 
 	private static int seconds(Entry entry, int usual) {
-		return (int) Math.max(0, Math.min(DAY, entry.number(usual)));
+		return Math.clamp(entry.number(usual), 0, DAY);
 	}
 
 	public long maximumLag() {

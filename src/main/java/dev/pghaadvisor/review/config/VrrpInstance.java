@@ -125,7 +125,7 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 	}
 
 	private static int count(Directive directive, int usual) {
-		return (int) Math.max(1, Math.min(3600, directive.number(usual)));
+		return (int) Math.clamp(directive.number(usual), 1, 3600);
 	}
 
 	public Directive source() {
@@ -152,7 +152,7 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 	}
 
 	public double advertInterval() {
-		return Math.max(0.01, Math.min(255, this.block.get("advert_int").number(1)));
+		return Math.clamp(this.block.get("advert_int").number(1), 0.01, 255);
 	}
 
 	public int version() {
@@ -209,7 +209,7 @@ public record VrrpInstance(int file, Block block, Globals globals, List<Tracked>
 			.filter((one) -> one.weight() > 0 == passes.test(one))
 			.mapToInt(Tracked::weight)
 			.sum();
-		return isOwner() ? OWNER : Math.max(1, Math.min(OWNER - 1, priority() + change));
+		return isOwner() ? OWNER : Math.clamp(priority() + change, 1, OWNER - 1);
 	}
 
 	/** The addresses of its own host and its peers, if it uses unicast. */

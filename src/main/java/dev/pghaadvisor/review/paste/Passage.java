@@ -28,7 +28,7 @@ public record Passage(Kind kind, String hint, List<Line> lines, boolean fragment
 	public boolean has(Line line) {
 		Line start = this.lines.get(0);
 		return start.file().equals(line.file()) && start.number() <= line.number()
-				&& line.number() <= this.lines.get(this.lines.size() - 1).number();
+				&& line.number() <= this.lines.getLast().number();
 	}
 
 	/** The lines that are neither blank nor comments. */

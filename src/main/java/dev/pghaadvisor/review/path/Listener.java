@@ -30,7 +30,7 @@ record Listener(List<Address> binds, Line line, boolean certain, Set<String> for
 	/** Reads a list such as "a,b:5432", in which the last port counts for all. */
 	static Listener of(Entry listen, String usualPort, Need need) {
 		List<Address> all = listen.addresses();
-		String port = all.isEmpty() ? usualPort : all.get(all.size() - 1).orPort(usualPort).port();
+		String port = all.isEmpty() ? usualPort : all.getLast().orPort(usualPort).port();
 		return new Listener(all.stream().map((one) -> one.orPort(port)).toList(), listen.line(), need);
 	}
 

@@ -70,7 +70,7 @@ final class PastedRows {
 				&& hosts.stream().noneMatch(PastedHost::isUnclear)
 				&& hosts.size() == first.members().size() + second.members().size() + 1
 				&& !StringUtils.hasText(this.typed.getFirst(InventoryFields.BACKUP_HOST_ADDRESS.id()))) {
-			backups.add(hosts.remove(hosts.size() - 1));
+			backups.add(hosts.removeLast());
 		}
 		// With a witness, two servers are one cluster and need no standby.
 		boolean joined = this.usual.shape().single()

@@ -18,10 +18,11 @@ public final class FoundReport {
 	 * deleted
 	 */
 	public static StoredReport of(Lookup lookup) {
-		if (lookup instanceof Lookup.Found found) {
-			return found.report();
-		}
-		throw new ResponseStatusException((lookup instanceof Lookup.Deleted) ? HttpStatus.GONE : HttpStatus.NOT_FOUND);
+		return switch (lookup) {
+			case Lookup.Found found -> found.report();
+			case Lookup.Deleted _ -> throw new ResponseStatusException(HttpStatus.GONE);
+			case Lookup.Unknown _ -> throw new ResponseStatusException(HttpStatus.NOT_FOUND);
+		};
 	}
 
 }

@@ -2,7 +2,6 @@ package dev.pghaadvisor.web.server;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -112,13 +111,11 @@ class RequestLimits extends OncePerRequestFilter {
 			return (colon < 0) ? address : address.substring(0, colon);
 		}
 		try {
-			// Brackets prevent a name lookup.
-			String bracketed = address.startsWith("[") ? address.substring(0, address.indexOf(']') + 1)
-					: "[" + address + "]";
-			byte[] bytes = InetAddress.getByName(bracketed).getAddress();
+			String literal = address.startsWith("[") ? address.substring(0, address.indexOf(']') + 1) : address;
+			byte[] bytes = InetAddress.ofLiteral(literal).getAddress();
 			return HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, IPV6_NETWORK));
 		}
-		catch (UnknownHostException ex) {
+		catch (IllegalArgumentException ex) {
 			return address;
 		}
 	}

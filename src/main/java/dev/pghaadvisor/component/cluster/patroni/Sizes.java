@@ -105,14 +105,13 @@ record Sizes(long memory, int cores, int connections, Work work, long walDisk, l
 
 	long maintenance() {
 		long share = this.memory / ((this.work == Work.ANALYTICS) ? 8 : 16);
-		return unlessOverridden("maintenance_work_mem",
-				Math.max(MIN_WORK_MEM, Math.min(MAX_MAINTENANCE_WORK_MEM, share)));
+		return unlessOverridden("maintenance_work_mem", Math.clamp(share, MIN_WORK_MEM, MAX_MAINTENANCE_WORK_MEM));
 	}
 
 	/** Memory per autovacuum worker, in MiB. */
 	long vacuum() {
 		return unlessOverridden("autovacuum_work_mem",
-				Math.max(MIN_WORK_MEM, Math.min(MAX_MAINTENANCE_WORK_MEM, this.memory / 64)));
+				Math.clamp(this.memory / 64, MIN_WORK_MEM, MAX_MAINTENANCE_WORK_MEM));
 	}
 
 	long workMemory() {

@@ -35,6 +35,10 @@ class Member:
         return int(max(wal.get("received_location") or 0, wal.get("replayed_location") or 0))
 
     @property
+    def timeline(self) -> int:
+        return int(self.answer.get("timeline") or 0)
+
+    @property
     def lacks_watchdog(self) -> bool:
         return bool(self.answer.get("watchdog_failed"))
 
@@ -75,6 +79,11 @@ class Election:
     def is_listed(self, name: str) -> bool:
         return name.lower() in (str(one).lower() for one in (self.keys["sync_leader"], *self.keys["standbys"]))
 
+    def is_outdated(self, member: Member) -> bool:
+        """A replica that streams from the leader reaches its timeline by itself."""
+        checked = self.config.get("check_timeline") and not self.config.get("standby_cluster")
+        return bool(checked) and member.unsent is None and member.timeline < self.keys["timeline"]
+
     def refusal(self, member: Member) -> str:
         """Returns why Patroni wouldn't promote this member, or nothing if it would."""
         if own := self.own_refusal(member):
@@ -88,7 +97,7 @@ class Election:
         return [
             other.name
             for other in self.members
-            if not other.limitation and not other.reads_etcd and self.is_asked(other.name)
+            if not other.limitation and self.is_asked(other.name) and (not other.reads_etcd or self.is_outdated(other))
             # While both stream, either can be ahead when the leader fails.
             if other.position > member.position or (other.unsent is not None and other is not member)
         ]
@@ -105,6 +114,8 @@ class Election:
             return "gets no answer from etcd"
         if self.config.get("failsafe_mode") and member.name not in (self.keys["failsafe"] or [member.name]):
             return "isn't in the leader's list of members yet"
+        if self.is_outdated(member):
+            return f"is on timeline {member.timeline}, and lacks the commits of timeline {self.keys['timeline']}"
         if self.lag(member) > self.limit:
             return f"is {self.lag(member) / MB:.0f} MB behind, and maximum_lag_on_failover is {self.limit / MB:.0f} MB"
         return self.missing_votes(member) if self.synchronous else ""
@@ -164,8 +175,8 @@ class Election:
 
 
 def forced_failover(cluster: str, members: list[Member]) -> list[str]:
-    """Patroni doesn't compare a named candidate with the others, so this names the one with the most WAL."""
-    best = max(members, key=lambda member: member.position)
+    """Patroni doesn't compare a named candidate with the others, so this names the one with the latest WAL."""
+    best = max(members, key=lambda member: (member.timeline, member.position))
     return [
         f"Only if you accept losing the commits that {best.name} lacks, run on a database host:",
         f"hactl failover {cluster} --candidate {best.name} --force",

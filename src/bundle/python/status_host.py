@@ -97,6 +97,7 @@ cluster = get_dcs(Config("/etc/patroni/config.yml", validator=None)).get_cluster
 print(json.dumps({
     "system": cluster.initialize,
     "last_lsn": getattr(cluster, "status", cluster).last_lsn or 0,
+    "timeline": cluster.timeline,
     "failsafe": list(cluster.failsafe or ()),
     "sync_leader": getattr(cluster.sync, "leader", None),
     "standbys": [name.strip() for name in (getattr(cluster.sync, "sync_standby", "") or "").split(",") if name],

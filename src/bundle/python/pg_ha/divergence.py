@@ -50,9 +50,9 @@ def diverged_from() -> int | None:
             return None
         timeline, reached = position(member)
         status, text = patroni.send("GET", "/history", None, None, 10)
-        # Each row starts with a timeline and the position at which it ended.
+        # Each row starts with a timeline and the position at which it ended. An abandoned timeline has no row.
         ends = {row[0]: row[1] for row in (json.loads(text) if status == 200 else [])}
-        if timeline is None or timeline not in ends or reached <= ends[timeline]:
+        if timeline is None or not ends or reached <= ends.get(timeline, 0):
             return None
         # A rewind needs a running leader.
         leaders = [one for one in ask("/cluster")["members"] if one["role"] == "leader" and one["state"] == "running"]

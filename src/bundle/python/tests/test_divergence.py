@@ -71,6 +71,10 @@ class DivergenceTests(HostTest):
                 )
                 self.assertEqual(divergence.diverged_from(), expected)
 
+    def test_a_member_on_an_abandoned_timeline_has_diverged(self) -> None:
+        self.member["timeline"], self.leader["timeline"] = 4, 5
+        self.assertEqual(divergence.diverged_from(), 5)
+
     def test_the_attempt_waits_for_a_running_leader(self) -> None:
         self.leader["state"] = "starting"
         divergence.repair()

@@ -268,6 +268,15 @@ class ElectionTests(StatusTest):
         self.config["failsafe_mode"], self.keys["failsafe"] = True, ["pg1", "pg3"]
         self.expect("", "now: pg3 can take over")
 
+    def test_a_member_on_an_earlier_timeline_is_neither_elected_nor_advised(self):
+        self.lose_leader()
+        self.config["check_timeline"], self.keys["timeline"] = True, 5
+        self.members["pg2"]["timeline"] = 5
+        self.members["pg3"] |= {"timeline": 4, "xlog": {"replayed_location": LSN + MB}}
+        self.says("pg2 must wait for pg3.*pg3 is on timeline 4.*bring back pg1.*failover main --candidate pg2")
+        self.keys |= {"standbys": ["pg2"], "quorum": 0}
+        self.says("Why +pg2 takes over")
+
     def test_nothing_is_promised_without_the_keys(self):
         for host in self.seen.values():
             host["keys"] = None

@@ -38,6 +38,11 @@ bootstrap:
     # If etcd is unreachable, the leader keeps its role as long as every other member acknowledges
     # it.
     failsafe_mode: true
+    @if(!host.plan().shape().single())
+    # Never promote a member on an earlier timeline. A former leader that isn't rewound yet can have the most WAL,
+    # although it lacks every commit since the failover.
+    check_timeline: true
+    @endif
     @for(Value value : dynamic.replication())
     ${value.comment(4)}
     ${value.name()}: ${value.text()}

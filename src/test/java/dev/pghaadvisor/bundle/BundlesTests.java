@@ -133,6 +133,7 @@ class BundlesTests {
 		Map<?, ?> dcs = (Map<?, ?>) bootstrap.get("dcs");
 		assertThat(dcs.get("ttl")).isEqualTo(20);
 		assertThat(dcs.get("failsafe_mode")).isEqualTo(true);
+		assertThat(dcs.get("check_timeline")).isEqualTo(true);
 		assertThat(((Map<?, ?>) dcs.get("postgresql")).get("use_pg_rewind")).isEqualTo(true);
 		assertThat(((Map<?, ?>) patroni.get("postgresql")).get("remove_data_directory_on_rewind_failure"))
 			.isEqualTo(true);

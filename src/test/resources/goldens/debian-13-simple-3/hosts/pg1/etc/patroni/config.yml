@@ -30,6 +30,9 @@ bootstrap:
     # If etcd is unreachable, the leader keeps its role as long as every other member acknowledges
     # it.
     failsafe_mode: true
+    # Never promote a member on an earlier timeline. A former leader that isn't rewound yet can have the most WAL,
+    # although it lacks every commit since the failover.
+    check_timeline: true
     # From answers.yaml: rpo = zero, host-failures = one. Each commit waits for one replica to confirm it. Patroni
     # only promotes a replica that has every committed transaction.
     synchronous_mode: true

@@ -24,6 +24,9 @@ bootstrap:
     # If etcd is unreachable, the leader keeps its role as long as every other member acknowledges
     # it.
     failsafe_mode: true
+    # Never promote a member on an earlier timeline. A former leader that isn't rewound yet can have the most WAL,
+    # although it lacks every commit since the failover.
+    check_timeline: true
     # From answers.yaml: replication = strict. Any replica can confirm a commit, so a spare replica takes a failed
     # one's place at once. A failover compares enough replicas to find every committed transaction.
     synchronous_mode: quorum

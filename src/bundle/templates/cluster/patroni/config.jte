@@ -181,6 +181,8 @@ postgresql:
   pgpass: ${host.platform().paths().home()}/.pgpass-patroni
   # The superuser only connects through the socket, so it needs no password.
   use_unix_socket: true
+  # An election reads this member's timeline, which must also work if its data has an earlier password.
+  use_unix_socket_repl: true
   authentication:
     superuser:
       username: postgres
@@ -250,9 +252,11 @@ postgresql:
   recovery_conf:
     restore_command: ${Backups.WAL} get %f %p
   @endif
+  pg_ident:
+  # Patroni runs as the system user postgres.
+  - patroni postgres replicator
   @if(host.addOns().pooled())
   # PgBouncer runs as the system user postgres.
-  pg_ident:
   - pooler postgres ${Pooler.AUTH_USER}
   @endif
   # The first match wins. Connections that match no line are rejected.

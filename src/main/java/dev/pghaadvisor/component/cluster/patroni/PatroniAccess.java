@@ -26,8 +26,8 @@ final class PatroniAccess {
 		rules.add(new HbaRule("local", "postgres", "prometheus", "", "peer",
 				"Debian's PostgreSQL exporter runs as this system user. The exporter can connect once you "
 						+ "create the role."));
-		rules.add(new HbaRule("host", "replication", "replicator", "127.0.0.1/32", HbaRule.SCRAM,
-				"Patroni uses this connection to read a replica's WAL position."));
+		rules.add(new HbaRule("local", "replication", "replicator", "", "peer map=patroni",
+				"Patroni uses this connection to read a replica's timeline and WAL position."));
 		for (Host host : plan.with(Role.POSTGRESQL)) {
 			rules.add(new HbaRule("host", "replication", "replicator", host.address() + "/32", HbaRule.SCRAM,
 					host.name() + " replicates from this host whenever this host is the leader."));

@@ -247,14 +247,14 @@ class ClusterPlanTests {
 		for (Design design : Design.values()) {
 			ClusterPlan plan = ExamplePlan.of(design, Map.of(), ELSEWHERE);
 			assertThat(plan.hba()).allSatisfy((rule) -> {
-				assertThat(rule.method()).isIn("peer", "scram-sha-256");
+				assertThat(rule.method()).isIn("peer", "peer map=patroni", "scram-sha-256");
 				assertThat(rule.address()).doesNotContain("0.0.0.0");
-				assertThat(List.of("postgres", "prometheus").contains(rule.user()))
+				assertThat(List.of("postgres", "prometheus").contains(rule.user()) || rule.method().contains("map="))
 					.isEqualTo(rule.type().equals("local"));
 			});
 			assertThat(plan.hba()).extracting(HbaRule::line)
 				.startsWith("local all postgres peer", "local postgres prometheus peer",
-						"hostssl replication replicator 127.0.0.1/32 scram-sha-256")
+						"local replication replicator peer map=patroni")
 				.contains("hostssl replication replicator 192.0.2.11/32 scram-sha-256",
 						"hostssl postgres rewind_user 192.0.2.13/32 scram-sha-256");
 		}

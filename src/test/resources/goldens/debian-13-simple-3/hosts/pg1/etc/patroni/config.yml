@@ -188,6 +188,8 @@ postgresql:
   pgpass: /var/lib/postgresql/.pgpass-patroni
   # The superuser only connects through the socket, so it needs no password.
   use_unix_socket: true
+  # An election reads this member's timeline, which must also work if its data has an earlier password.
+  use_unix_socket_repl: true
   authentication:
     superuser:
       username: postgres
@@ -240,14 +242,17 @@ postgresql:
     # Controls prefetching during WAL replay on replicas and in crash recovery. The value is never lower than
     # PostgreSQL's default of 10.
     maintenance_io_concurrency: 200
+  pg_ident:
+  # Patroni runs as the system user postgres.
+  - patroni postgres replicator
   # The first match wins. Connections that match no line are rejected.
   pg_hba:
   # The superuser connects only through the socket, as the system user postgres.
   - local all postgres peer
   # Debian's PostgreSQL exporter runs as this system user. The exporter can connect once you create the role.
   - local postgres prometheus peer
-  # Patroni uses this connection to read a replica's WAL position.
-  - hostssl replication replicator 127.0.0.1/32 scram-sha-256
+  # Patroni uses this connection to read a replica's timeline and WAL position.
+  - local replication replicator peer map=patroni
   # pg1 replicates from this host whenever this host is the leader.
   - hostssl replication replicator 192.0.2.11/32 scram-sha-256
   # pg2 replicates from this host whenever this host is the leader.

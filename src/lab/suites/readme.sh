@@ -110,7 +110,7 @@ repeat_installation() {
 
 members() { on pg1 "patronictl -c $config list -f tsv"; }
 # Debian 12 has Patroni 3.0.2, which lists a streaming replica as running.
-streaming_row() { if grep -qw debian-12 ~/new/*/answers.yaml; then echo '(Replica|Standby) *[|] running'; else echo streaming; fi; }
+streaming_row() { if grep -qw debian-12 ~/new/*/answers.yaml; then echo '(Replica|Standby)\srunning'; else echo streaming; fi; }
 settled() { [ "$(members | grep -cE "$(streaming_row)")" = $(($(databases | wc -w) - 1)) ] && members | grep -qE '(Sync|Quorum) Standby'; }
 healthy() { within 240 settled; within 60 sql 'SELECT 1'; }
 leader() { healthy; members | awk '/Leader/ { print $2 }'; }

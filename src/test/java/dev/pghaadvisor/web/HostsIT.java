@@ -89,7 +89,8 @@ class HostsIT extends BrowserTest {
 	void textTypedDuringARemovalStaysWithItsMachine() {
 		Page page = withThreeHosts(desktop());
 		List<Route> held = new ArrayList<>();
-		page.route("**/advice/hosts", held::add, new Page.RouteOptions().setTimes(1));
+		// Not for one request only, because a route that expires lets its request go.
+		page.route("**/advice/hosts", held::add);
 		page.click("[name=editHosts][value='hosts[0]']");
 		page.waitForCondition(() -> !held.isEmpty());
 		page.fill("#hosts-1-name", "second");

@@ -5,6 +5,7 @@
 The mocks implement /primary, /replica and /replica?lag= from Patroni's API (rest_api.rst). Each session receives the server address.
 """
 import http.server
+import json
 import socket
 import ssl
 import subprocess
@@ -20,11 +21,14 @@ class Patroni(http.server.BaseHTTPRequestHandler):
         state = STATES[self.server.server_address[0]]
         if state == "gone":
             return
-        well = {"/primary": state == "leads", "/replica": state in ("fit", "late")}.get(self.path, state == "fit")
+        well = {"/primary": state == "leads", "/replica": state != "leads"}.get(self.path, state in ("fit", "detached"))
         self.send_response(200 if well else 503)
         self.end_headers()
         if self.command == "GET":
-            self.wfile.write(b'{"role": "primary"}' if state == "leads" else b'{"role": "replica"}')
+            body = {"state": "running", "role": "primary" if state == "leads" else "replica"}
+            if state in ("fit", "late"):
+                body["replication_state"] = "streaming"
+            self.wfile.write(json.dumps(body).encode())
 
     do_GET = do_OPTIONS
 
@@ -99,6 +103,9 @@ def main(file, certificate, leader, replica, other):
         wait(lambda: lives(session), "late: existing sessions stay open")
         STATES[replica] = "fit"
         wait(lambda: served_by(replica), "fit again: served by the replica")
+        STATES[replica] = "detached"
+        time.sleep(3)
+        wait(lambda: lives(session) and served_by(replica), "none streams: reads continue")
         STATES[replica] = "late"
         wait(lambda: not reader(), "late again: nobody new")
         STATES[replica] = "gone"

@@ -35,6 +35,7 @@ class LateReplicaIT {
 				late: nobody new
 				late: existing sessions stay open
 				fit again: served by the replica
+				none streams: reads continue
 				late again: nobody new
 				gone: cut
 				back: served by the replica

@@ -43,7 +43,8 @@ record() {
 	wait "$writer"
 	python3 "$suites/modes/figure.py" "$mode" "$1" "$failed" "$alone" "${2:-}" <~/written
 }
-promised() { grep -ohP 'Writes resume within \K[0-9]+' report.md report-details.md | head -n 1; }
+# An empty bound would turn the check off, so a missing one is a word that fails it.
+promised() { grep -oP -m 1 'Write outage if the leader.*The worst case is \K[0-9]+' report.md || echo missing; }
 
 # lose HOST CASE [BOUND]
 lose() {

@@ -35,7 +35,7 @@ read_steps() {
 }
 
 # The guide asks for a replica from the list of members. A synchronous standby sorts last.
-candidate() { members | grep streaming | sort -t $'\t' -k 4 | tail -n 1 | cut -f 2; }
+candidate() { members | grep -E "$(streaming_row)" | sort -t $'\t' -k 4 | tail -n 1 | cut -f 2; }
 
 run_step() { on "$2" "cd ~ops && timeout 600 sh -exc $(printf %q "$(cat "$1")")"; }
 

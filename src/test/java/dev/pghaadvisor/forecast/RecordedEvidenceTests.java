@@ -56,10 +56,7 @@ class RecordedEvidenceTests {
 					"debian-12-full-8-rpo-zero-rto-30s.json switchover, run 5: 1 writes were told that the server only reads (25006).",
 					"One write in one of five runs met a server that was no longer the leader."),
 			Map.entry("debian-12-full-8-rpo-zero-rto-30s.json switchover, run 5: 1 writes met a read-only server",
-					"The same write, in the client's own count."),
-			Map.entry(
-					"debian-13-simple-3-preset-internal-tool.json switchover, run 3: the median of 3.86 s is more than 2.0 s from 6.0 s expected",
-					"All three runs are within the forecast, and two of them are sooner than it expects."));
+					"The same write, in the client's own count."));
 
 	private static final Measurements RECORDINGS = Measurements.bundled();
 

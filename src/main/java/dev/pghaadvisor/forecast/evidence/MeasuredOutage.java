@@ -12,9 +12,9 @@ public record MeasuredOutage(double least, double most, RecordedLoad load) {
 		Evidence.require(0 <= least && least <= most, "an outage needs at least one run");
 	}
 
-	/** Compares whole seconds, as a reader does. */
-	public boolean covers(MeasuredOutage other) {
-		return Math.round(this.least) <= Math.round(other.least) && Math.round(other.most) <= Math.round(this.most);
+	/** The range of both failures' runs. */
+	public MeasuredOutage and(MeasuredOutage other) {
+		return new MeasuredOutage(Math.min(this.least, other.least), Math.max(this.most, other.most), this.load);
 	}
 
 	public Message words() {

@@ -17,7 +17,7 @@ import org.springframework.util.ConcurrentLruCache;
 public final class Forecasts {
 
 	/** Version of the formulas, saved in each lab recording. */
-	public static final String MODEL = "13";
+	public static final String MODEL = "14";
 
 	/**
 	 * The longest time that a pool waits between connection attempts, in seconds.
@@ -40,9 +40,9 @@ public final class Forecasts {
 
 	/**
 	 * The usual seconds that a switchover waits for the first replica that confirms
-	 * commits. It lies between the recordings of the default cluster and the presets.
+	 * commits. It is fitted to the recordings of the default cluster and the presets.
 	 */
-	private static final double REPLICA_FOLLOWS_SWITCHOVER = 2.3;
+	private static final double REPLICA_FOLLOWS_SWITCHOVER = 1;
 
 	/**
 	 * The usual seconds that the first replica takes after a crash. This figure and the

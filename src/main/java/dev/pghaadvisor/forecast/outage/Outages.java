@@ -172,7 +172,7 @@ record Outages(FailoverSteps steps, Synchronous synchronous, boolean failsafe, S
 	}
 
 	private static Outage spareConfirms() {
-		return bounded(new Span(0, 0, 0.5), Message.of("outage.spare-confirms"));
+		return bounded(new Span(0, 0, 1), Message.of("outage.spare-confirms"));
 	}
 
 	private Outage quorumLost() {

@@ -60,14 +60,20 @@ final class AutomaticRecoveries {
 		return this.rows;
 	}
 
-	/** Both have the same formula, so only their measurements can differ. */
+	/**
+	 * Both have the same formula, so they share a row unless they were measured
+	 * differently.
+	 */
 	private boolean networkLossIsLikePowerLoss() {
-		Optional<MeasuredOutage> power = this.own.tested(Scenario.LEADER_POWEROFF);
-		Optional<MeasuredOutage> network = this.own.tested(Scenario.LEADER_NETSPLIT);
-		if (power.isPresent() && network.isPresent()) {
-			return power.get().covers(network.get());
-		}
-		return power.isEmpty() && network.isEmpty();
+		return this.own.tested(Scenario.LEADER_POWEROFF)
+			.map(MeasuredOutage::load)
+			.equals(this.own.tested(Scenario.LEADER_NETSPLIT).map(MeasuredOutage::load));
+	}
+
+	private Optional<MeasuredOutage> tested(Scenario scenario) {
+		Optional<MeasuredOutage> tested = this.own.tested(scenario);
+		return (scenario == Scenario.LEADER_POWEROFF && networkLossIsLikePowerLoss())
+				? tested.flatMap((power) -> this.own.tested(Scenario.LEADER_NETSPLIT).map(power::and)) : tested;
 	}
 
 	private boolean commitsWaitForOneReplica() {
@@ -104,7 +110,7 @@ final class AutomaticRecoveries {
 	}
 
 	private Message time(Forecast forecast) {
-		Optional<MeasuredOutage> tested = this.own.tested(forecast.scenario());
+		Optional<MeasuredOutage> tested = tested(forecast.scenario());
 		if (tested.isEmpty()) {
 			return calculated(forecast);
 		}

@@ -81,8 +81,9 @@ def fetch(source: str) -> None:
     rate = next(option["max-rate"] for option in postgresql["basebackup"] if "max-rate" in option)
     os.environ["PGPASSWORD"] = patroni.environment()["PATRONI_REPLICATION_PASSWORD"]
     options = f"--pgdata={partial()}", f"--slot={slot()}", "--checkpoint=fast", f"--max-rate={rate}"
-    switches = [f"--{option}" for option in postgresql["basebackup"] if isinstance(option, str)]
-    as_postgres("pg_basebackup", "-w", "-d", " ".join(target), *options, *switches)
+    # Patroni's other switch, no-slot, doesn't suit this copy, which has to advance the standby's slot.
+    checksums = ["--no-verify-checksums"] if "no-verify-checksums" in postgresql["basebackup"] else []
+    as_postgres("pg_basebackup", "-w", "-d", " ".join(target), *options, *checksums)
     own = patroni.settings()["bootstrap"]["dcs"]
     settings = {key: value for key, value in settings.items() if key not in ("pause", *OWN_SETTINGS)}
     settings |= {key: own[key] for key in OWN_SETTINGS if key in own}

@@ -76,6 +76,19 @@ class RejoinTests(HostTest):
         initialized.return_value = True
         self.assertTrue(site_start.is_safe())
 
+    def test_a_site_in_strict_mode_copies_the_other_through_its_slot(self) -> None:
+        clone = [{"checkpoint": "fast"}, {"max-rate": "60M"}, "no-slot", "no-verify-checksums"]
+        postgresql = {"authentication": {"replication": {"username": "replicator"}}, "basebackup": clone}
+        self.replace(patroni, "settings", return_value={"postgresql": postgresql})
+        self.replace(patroni, "environment", return_value={"PATRONI_REPLICATION_PASSWORD": "secret"})
+        self.enterContext(mock.patch.dict(os.environ))
+        self.other_site_leads("71")
+        self.replace(site_rejoin, "replicate")
+        copy = self.replace(site_rejoin, "as_postgres", side_effect=Failure("Interrupted."))
+        self.assertRaisesRegex(Failure, "Interrupted", site_rejoin.found)
+        self.assertLessEqual({"--slot=other_site", "--no-verify-checksums"}, set(copy.call_args.args))
+        self.assertNotIn("--no-slot", copy.call_args.args)
+
     def test_no_rewind_is_allowed_from_another_cluster(self) -> None:
         self.other_site_leads("72")
         self.assertRaisesRegex(Failure, "different cluster", site_rejoin.allow_rewind)

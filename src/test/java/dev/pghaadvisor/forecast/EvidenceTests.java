@@ -31,7 +31,7 @@ class EvidenceTests {
 	void survivesARoundTrip() throws IOException {
 		String text = fixture(NAME);
 		Evidence evidence = Evidence.read(NAME, text);
-		assertThat(evidence.toJson()).isEqualTo(text);
+		assertThat(RecordingJson.of(evidence)).isEqualTo(text);
 		assertThat(evidence.drills().get(1).runs().get(0).outageSeconds()).isEqualTo(20.83);
 		assertThat(evidence.versions().keySet()).containsExactly("postgresql", "patroni", "etcd", "keepalived");
 	}
@@ -131,7 +131,7 @@ class EvidenceTests {
 	@Test
 	void shippedEvidenceIsInCanonicalForm() throws IOException {
 		for (Map.Entry<String, Evidence> file : Measurements.bundled().files().entrySet()) {
-			assertThat(file.getValue().toJson())
+			assertThat(RecordingJson.of(file.getValue()))
 				.isEqualTo(Files.readString(Path.of("src/main/resources/evidence", file.getKey())));
 		}
 	}

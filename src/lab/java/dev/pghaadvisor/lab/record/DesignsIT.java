@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.RecordingJson;
 import dev.pghaadvisor.forecast.client.Lane;
 import dev.pghaadvisor.forecast.client.Run;
 import dev.pghaadvisor.forecast.evidence.DesignRecording;
@@ -37,7 +38,6 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
@@ -104,7 +104,8 @@ class DesignsIT {
 
 	private static void write(DesignRecording recording) {
 		try {
-			Files.writeString(Path.of("src/main/resources/designs", recording.size() + ".json"), recording.toJson());
+			Files.writeString(Path.of("src/main/resources/designs", recording.size() + ".json"),
+					RecordingJson.of(recording));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

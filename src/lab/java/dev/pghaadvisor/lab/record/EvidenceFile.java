@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.forecast.RecordingJson;
 import dev.pghaadvisor.forecast.client.Lane;
 import dev.pghaadvisor.forecast.client.Run;
 import dev.pghaadvisor.forecast.evidence.Evidence;
@@ -68,7 +69,7 @@ record EvidenceFile(Path file, ClusterPlan plan, Map<String, String> options, St
 			Evidence evidence = evidence(known, recording);
 			Files.createDirectories(this.file.getParent());
 			Path draft = this.file.resolveSibling(this.file.getFileName() + ".draft");
-			Files.writeString(draft, evidence.toJson());
+			Files.writeString(draft, RecordingJson.of(evidence));
 			Files.move(draft, this.file, StandardCopyOption.ATOMIC_MOVE);
 			EvidenceFolder.removeReplacedBy(this.file);
 

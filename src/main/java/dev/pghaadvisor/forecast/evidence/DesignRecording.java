@@ -50,10 +50,6 @@ public record DesignRecording(String size, Map<String, String> answers, String l
 		return EvidenceJson.read(name, json, DesignRecording.class);
 	}
 
-	public String toJson() {
-		return EvidenceJson.write(this);
-	}
-
 	/**
 	 * One injected failure.
 	 *

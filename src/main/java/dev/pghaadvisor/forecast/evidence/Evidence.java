@@ -95,11 +95,6 @@ public record Evidence(String platform, String design, String footprint, String 
 		return EvidenceJson.read(name, json, Evidence.class);
 	}
 
-	/** Serialises the evidence as JSON. The output is deterministic. */
-	public String toJson() {
-		return EvidenceJson.write(this);
-	}
-
 	public Shape shape() {
 		return shape(this.platform, this.design, this.footprint, this.entry, this.placement);
 	}

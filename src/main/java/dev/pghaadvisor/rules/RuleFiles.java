@@ -71,7 +71,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 
 	/** Reads a folder and uses the shipped version of any missing file. */
 	static RuleFiles completed(Path folder) throws RuleFileException {
-		SortedMap<String, String> own = read(folder, OF_OPTIONS, List.of());
+		SortedMap<String, String> own = read(folder, OF_OPTIONS);
 		if (own.isEmpty()) {
 			throw new RuleFileException(List.of("No rule files found in " + folder.toAbsolutePath()
 					+ ". Expected one of: " + String.join(", ", RULES) + ", " + QUESTIONNAIRE));
@@ -84,14 +84,6 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 		return new RuleFiles(texts, OF_OPTIONS, added);
 	}
 
-	/** Reads a folder that must contain every rule file. */
-	static RuleFiles of(Path folder, List<String> optionFiles) throws RuleFileException {
-		List<String> needed = new ArrayList<>(names(optionFiles));
-		needed.remove(SITUATIONS);
-		needed.remove(WIZARD);
-		return new RuleFiles(read(folder, optionFiles, needed), optionFiles, Set.of());
-	}
-
 	private static List<String> names(List<String> optionFiles) {
 		return Stream.of(RULES, optionFiles, List.of(QUESTIONNAIRE, SOURCES, PRESETS, SITUATIONS, WIZARD))
 			.flatMap(List::stream)
@@ -99,8 +91,7 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 			.toList();
 	}
 
-	private static SortedMap<String, String> read(Path folder, List<String> optionFiles, List<String> needed)
-			throws RuleFileException {
+	static SortedMap<String, String> read(Path folder, List<String> optionFiles) throws RuleFileException {
 		if (!Files.isDirectory(folder)) {
 			throw new RuleFileException(List.of("There is no folder at " + folder.toAbsolutePath()));
 		}
@@ -119,10 +110,6 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 				problems.add(name + ((ex instanceof CharacterCodingException) ? ": Not UTF-8" : ": Cannot be read"));
 			}
 		}
-		needed.stream()
-			.filter((name) -> !texts.containsKey(name))
-			.forEach((name) -> problems
-				.add(name + ": Missing. A rule folder must contain " + String.join(", ", needed)));
 		if (!problems.isEmpty()) {
 			throw new RuleFileException(problems);
 		}

@@ -49,7 +49,7 @@ class BrokenRulesTests {
 
 	@Test
 	void theBaselineFilesAreValid() throws Exception {
-		assertThat(RuleBook.load(CASES.resolve("valid"), KNOWN, List.of()).rules()).hasSize(3);
+		assertThat(OwnFolders.load(CASES.resolve("valid"), KNOWN, List.of()).rules()).hasSize(3);
 	}
 
 	@Test
@@ -57,7 +57,7 @@ class BrokenRulesTests {
 		assertThat(RuleBook.load(Path.of("rules"), SupportedChoices.ALL).version())
 			.isEqualTo(RuleBook.bundled().version())
 			.matches("[0-9a-f]{16}");
-		assertThat(RuleBook.load(CASES.resolve("valid"), KNOWN, List.of()).version())
+		assertThat(OwnFolders.load(CASES.resolve("valid"), KNOWN, List.of()).version())
 			.isNotEqualTo(RuleBook.bundled().version());
 	}
 
@@ -74,7 +74,7 @@ class BrokenRulesTests {
 		List<String> optionFiles = shipped ? RuleFiles.OF_OPTIONS
 				: Files.exists(broken.resolve(OPTION_FILE)) ? List.of(OPTION_FILE) : List.of();
 		RuleFileException refused = catchThrowableOfType(RuleFileException.class,
-				() -> RuleBook.load(target, shipped ? SupportedChoices.ALL : KNOWN, optionFiles));
+				() -> OwnFolders.load(target, shipped ? SupportedChoices.ALL : KNOWN, optionFiles));
 		assertThat(refused).isNotNull();
 		String message = refused.getMessage() + "\n";
 		Path expected = broken.resolve("expected.txt");

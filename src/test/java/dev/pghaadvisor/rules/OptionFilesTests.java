@@ -75,7 +75,7 @@ class OptionFilesTests {
 	}
 
 	private RuleBook load() throws RuleFileException {
-		return RuleBook.load(this.folder, KNOWN, List.of("pooler.yaml"));
+		return OwnFolders.load(this.folder, KNOWN, List.of("pooler.yaml"));
 	}
 
 }

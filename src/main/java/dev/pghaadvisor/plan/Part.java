@@ -29,10 +29,13 @@ public interface Part {
 	Phase phase();
 
 	/**
-	 * Returns whether a cluster with this shape and these settings includes the part.
+	 * Returns whether a cluster with this shape and these settings includes the part. By
+	 * default, every cluster does.
 	 * @param settings values chosen by rules, such as whether an option is on
 	 */
-	boolean isIn(Shape shape, Settings settings);
+	default boolean isIn(Shape shape, Settings settings) {
+		return true;
+	}
 
 	/** Questions and settings that the part reads. */
 	default List<Choice<?>> choices() {

@@ -9,16 +9,10 @@ import dev.pghaadvisor.rules.Settings;
  * Starts pgBackRest's TLS servers. This is separate from {@link Backups} because it must
  * run after the firewall and before Patroni.
  */
-public final class BackupServer implements Component {
+public final class BackupServer extends Component {
 
-	@Override
-	public String id() {
-		return "backupserver";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.STORE;
+	public BackupServer() {
+		super("backupserver", Phase.STORE);
 	}
 
 	@Override

@@ -9,16 +9,10 @@ import dev.pghaadvisor.rules.Settings;
  * Checks that the backup host and the database hosts run the same pgBackRest version.
  * This is separate from {@link Backups} because it must run before Patroni starts.
  */
-public final class BackupVersions implements Component {
+public final class BackupVersions extends Component {
 
-	@Override
-	public String id() {
-		return "backupversions";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.KERNEL;
+	public BackupVersions() {
+		super("backupversions", Phase.KERNEL);
 	}
 
 	@Override

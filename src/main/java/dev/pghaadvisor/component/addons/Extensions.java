@@ -25,7 +25,7 @@ import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.text.Message;
 
 /** Extensions that PostgreSQL loads at startup. */
-public final class Extensions implements Component {
+public final class Extensions extends Component {
 
 	/**
 	 * Returns the names of the libraries to preload. The list is empty unless the user
@@ -47,14 +47,8 @@ public final class Extensions implements Component {
 		return inventory.get(InventoryFields.PRELOAD_LIBRARIES).stream().map(Library::name).distinct().toList();
 	}
 
-	@Override
-	public String id() {
-		return "extensions";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
+	public Extensions() {
+		super("extensions", Phase.OPTION);
 	}
 
 	@Override

@@ -26,16 +26,10 @@ import dev.pghaadvisor.text.Message;
  * Installs exporters on the hosts and generates config files for an existing Prometheus
  * and Grafana setup.
  */
-public final class Monitoring implements Component {
+public final class Monitoring extends Component {
 
-	@Override
-	public String id() {
-		return "monitoring";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
+	public Monitoring() {
+		super("monitoring", Phase.OPTION);
 	}
 
 	@Override

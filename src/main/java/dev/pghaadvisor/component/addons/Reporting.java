@@ -30,7 +30,7 @@ import dev.pghaadvisor.text.Message;
  * It pauses replay instead of using hot_standby_feedback, so that reports don't bloat the
  * leader's tables.
  */
-public final class Reporting implements Component {
+public final class Reporting extends Component {
 
 	/** The maximum time that reports can pause replay, in hours. */
 	public static final int LONGEST = 4;
@@ -56,14 +56,8 @@ public final class Reporting implements Component {
 			.collect(Collectors.joining(" "));
 	}
 
-	@Override
-	public String id() {
-		return "reporting";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
+	public Reporting() {
+		super("reporting", Phase.OPTION);
 	}
 
 	@Override

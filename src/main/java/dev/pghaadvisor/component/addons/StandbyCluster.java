@@ -35,20 +35,14 @@ import dev.pghaadvisor.text.Message;
  * Each site has its own stanza, because only one cluster can archive to it. The sites
  * share passwords and the database CA, because roles are replicated.
  */
-public final class StandbyCluster implements Component {
+public final class StandbyCluster extends Component {
 
 	private static final List<RuleSource> SOURCES = List.of(new RuleSource("patroni-standby",
 			"Patroni: standby cluster", "https://patroni.readthedocs.io/en/latest/standby_cluster.html"));
 
-	@Override
-	public String id() {
-		return "standby";
-	}
-
-	/** A site without data is copied before its Patroni starts. */
-	@Override
-	public Phase phase() {
-		return Phase.STORE;
+	public StandbyCluster() {
+		// A site without data is copied before its Patroni starts.
+		super("standby", Phase.STORE);
 	}
 
 	@Override

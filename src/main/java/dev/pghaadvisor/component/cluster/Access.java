@@ -17,26 +17,15 @@ import dev.pghaadvisor.plan.inventory.DatabaseRole;
 import dev.pghaadvisor.plan.inventory.ImportedRole;
 import dev.pghaadvisor.plan.network.Cidr;
 import dev.pghaadvisor.plan.shape.Role;
-import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.rules.Settings;
 
-/** Roles and databases other than the application's own. */
-public final class Access implements Component {
+/**
+ * Roles and databases other than the application's own. Roles can be added to any
+ * cluster, and the README explains how.
+ */
+public final class Access extends Component {
 
-	@Override
-	public String id() {
-		return "access";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
-	}
-
-	/** Roles can be added to any cluster, and the README explains how. */
-	@Override
-	public boolean isIn(Shape shape, Settings settings) {
-		return true;
+	public Access() {
+		super("access", Phase.OPTION);
 	}
 
 	@Override

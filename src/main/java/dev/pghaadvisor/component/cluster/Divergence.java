@@ -9,16 +9,10 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
 /** Has Patroni rewind a replica that has applied WAL which the new leader never had. */
-public final class Divergence implements Component {
+public final class Divergence extends Component {
 
-	@Override
-	public String id() {
-		return "divergence";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
+	public Divergence() {
+		super("divergence", Phase.OPTION);
 	}
 
 	@Override

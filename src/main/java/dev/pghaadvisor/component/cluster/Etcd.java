@@ -19,7 +19,7 @@ import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.text.Message;
 
 /** etcd, which stores Patroni's leader key. */
-public final class Etcd implements Component {
+public final class Etcd extends Component {
 
 	/**
 	 * If a disk is mounted here, Debian's package closes the folder to other users, but
@@ -27,14 +27,8 @@ public final class Etcd implements Component {
 	 */
 	private static final String HOME = "/var/lib/etcd";
 
-	@Override
-	public String id() {
-		return "etcd";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.STORE;
+	public Etcd() {
+		super("etcd", Phase.STORE);
 	}
 
 	@Override

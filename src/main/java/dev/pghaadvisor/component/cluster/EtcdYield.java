@@ -13,18 +13,12 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
 /** Moves etcd leadership away from the host that runs the PostgreSQL leader. */
-public final class EtcdYield implements Component {
+public final class EtcdYield extends Component {
 
 	private static final String TIMER = "pg-ha-etcd-yield.timer";
 
-	@Override
-	public String id() {
-		return "etcdyield";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
+	public EtcdYield() {
+		super("etcdyield", Phase.OPTION);
 	}
 
 	/**

@@ -19,16 +19,10 @@ import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.text.Message;
 
 /** The credentials and checks for an etcd that the bundle doesn't install. */
-public final class ExistingEtcd implements Component {
+public final class ExistingEtcd extends Component {
 
-	@Override
-	public String id() {
-		return "existingetcd";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.STORE;
+	public ExistingEtcd() {
+		super("existingetcd", Phase.STORE);
 	}
 
 	@Override

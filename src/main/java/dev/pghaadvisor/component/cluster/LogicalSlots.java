@@ -13,29 +13,17 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
-import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.text.Message;
 
 /** Logical replication slots that Patroni keeps across failovers. */
-public final class LogicalSlots implements Component {
+public final class LogicalSlots extends Component {
 
 	private static final List<RuleSource> SOURCES = List
 		.of(new RuleSource("patroni-slots", "Patroni: permanent replication slots",
 				"https://patroni.readthedocs.io/en/latest/dynamic_configuration.html"));
 
-	@Override
-	public String id() {
-		return "slots";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
-	}
-
-	@Override
-	public boolean isIn(Shape shape, Settings settings) {
-		return true;
+	public LogicalSlots() {
+		super("slots", Phase.OPTION);
 	}
 
 	@Override

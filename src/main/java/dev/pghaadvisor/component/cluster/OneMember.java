@@ -11,16 +11,10 @@ import dev.pghaadvisor.rules.Settings;
  * Stands in for the playbooks that need a second member, so that they say what to do
  * instead.
  */
-public final class OneMember implements Component {
+public final class OneMember extends Component {
 
-	@Override
-	public String id() {
-		return "single";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
+	public OneMember() {
+		super("single", Phase.OPTION);
 	}
 
 	@Override

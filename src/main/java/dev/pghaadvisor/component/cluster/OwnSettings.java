@@ -16,11 +16,10 @@ import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
-import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.text.Message;
 
 /** The PostgreSQL settings that the user chose, which override all others. */
-public final class OwnSettings implements Component {
+public final class OwnSettings extends Component {
 
 	private static final List<RuleSource> SOURCES = List.of(new RuleSource("postgresql-wal",
 			"PostgreSQL: write-ahead log settings", "https://www.postgresql.org/docs/17/runtime-config-wal.html"));
@@ -28,19 +27,8 @@ public final class OwnSettings implements Component {
 	private static final RuleSource RELEASE_NOTES = new RuleSource("postgresql-19", "PostgreSQL 19",
 			"https://www.postgresql.org/docs/19/release-19.html");
 
-	@Override
-	public String id() {
-		return "own";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
-	}
-
-	@Override
-	public boolean isIn(Shape shape, Settings settings) {
-		return true;
+	public OwnSettings() {
+		super("own", Phase.OPTION);
 	}
 
 	@Override

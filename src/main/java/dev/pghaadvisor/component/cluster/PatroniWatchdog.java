@@ -10,16 +10,10 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
 /** The watchdog device, which resets the leader's host if Patroni hangs. */
-public final class PatroniWatchdog implements Component {
+public final class PatroniWatchdog extends Component {
 
-	@Override
-	public String id() {
-		return "watchdog";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
+	public PatroniWatchdog() {
+		super("watchdog", Phase.OPTION);
 	}
 
 	@Override

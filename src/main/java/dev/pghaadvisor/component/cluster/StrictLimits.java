@@ -10,16 +10,10 @@ import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Settings;
 
 /** Has a strict leader restart in place while it has no spare replica. */
-public final class StrictLimits implements Component {
+public final class StrictLimits extends Component {
 
-	@Override
-	public String id() {
-		return "strict";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
+	public StrictLimits() {
+		super("strict", Phase.OPTION);
 	}
 
 	@Override

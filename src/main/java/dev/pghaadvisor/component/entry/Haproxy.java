@@ -29,19 +29,13 @@ import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.text.Message;
 
 /** HAProxy, which routes applications to the leader and to replicas. */
-public final class Haproxy implements Component {
+public final class Haproxy extends Component {
 
 	/** The health checks' results, which a reload hands to the new worker. */
 	public static final String STATE = "/run/haproxy.state";
 
-	@Override
-	public String id() {
-		return "haproxy";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.ROUTING;
+	public Haproxy() {
+		super("haproxy", Phase.ROUTING);
 	}
 
 	@Override

@@ -29,7 +29,7 @@ import dev.pghaadvisor.text.Message;
  * the VIP off an isolated HAProxy. A dedicated HAProxy host doesn't ask, or the VIP would
  * vanish with the databases.
  */
-public final class Keepalived implements Component {
+public final class Keepalived extends Component {
 
 	/** VRRP priority of the first HAProxy host. */
 	private static final int FIRST = 101;
@@ -37,14 +37,8 @@ public final class Keepalived implements Component {
 	/** VRRP priority of all other hosts. */
 	private static final int USUAL = 100;
 
-	@Override
-	public String id() {
-		return "keepalived";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.ROUTING;
+	public Keepalived() {
+		super("keepalived", Phase.ROUTING);
 	}
 
 	@Override

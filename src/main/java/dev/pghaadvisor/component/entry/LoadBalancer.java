@@ -13,16 +13,10 @@ import dev.pghaadvisor.rules.Settings;
  * A load balancer in front of the cluster. This component installs nothing on the hosts.
  * The README lists the settings to enter in the load balancer.
  */
-public final class LoadBalancer implements Component {
+public final class LoadBalancer extends Component {
 
-	@Override
-	public String id() {
-		return "balancer";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.ROUTING;
+	public LoadBalancer() {
+		super("balancer", Phase.ROUTING);
 	}
 
 	@Override

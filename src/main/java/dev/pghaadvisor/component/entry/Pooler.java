@@ -36,7 +36,7 @@ import dev.pghaadvisor.text.Message;
  * connections end on the host that loses the VIP, and a session pooler can't pause at
  * all.
  */
-public final class Pooler implements Component {
+public final class Pooler extends Component {
 
 	/**
 	 * Role that looks up password verifiers. User-defined role names can't contain a dot,
@@ -48,14 +48,8 @@ public final class Pooler implements Component {
 
 	private static final String WATCH = "pg-ha-pooler.service";
 
-	@Override
-	public String id() {
-		return "pooler";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
+	public Pooler() {
+		super("pooler", Phase.OPTION);
 	}
 
 	@Override

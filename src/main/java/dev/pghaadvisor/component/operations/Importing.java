@@ -15,16 +15,10 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.rules.Settings;
 
 /** The playbook that moves an existing server's databases into the cluster. */
-public final class Importing implements Component {
+public final class Importing extends Component {
 
-	@Override
-	public String id() {
-		return "importing";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
+	public Importing() {
+		super("importing", Phase.OPTION);
 	}
 
 	@Override

@@ -16,16 +16,10 @@ import dev.pghaadvisor.rules.Settings;
  * depends on a member that hasn't started. Adding HAProxy takes a switchover, because
  * PostgreSQL must stop listening on the VIP before HAProxy can bind its port.
  */
-public final class Reshape implements Component {
+public final class Reshape extends Component {
 
-	@Override
-	public String id() {
-		return "reshape";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
+	public Reshape() {
+		super("reshape", Phase.OPTION);
 	}
 
 	@Override

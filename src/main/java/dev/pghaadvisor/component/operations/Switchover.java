@@ -15,16 +15,10 @@ import dev.pghaadvisor.rules.Settings;
  * Planned switchovers, for {@code switchover.yml} and for the playbooks that restart the
  * leader. With HAProxy and the transaction pooler, clients only wait.
  */
-public final class Switchover implements Component {
+public final class Switchover extends Component {
 
-	@Override
-	public String id() {
-		return "switchover";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
+	public Switchover() {
+		super("switchover", Phase.OPTION);
 	}
 
 	@Override

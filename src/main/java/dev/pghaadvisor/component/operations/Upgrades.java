@@ -7,8 +7,6 @@ import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostFiles;
 import dev.pghaadvisor.bundle.view.HostView;
 import dev.pghaadvisor.plan.Phase;
-import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.rules.Settings;
 
 /**
  * Playbooks for package updates and PostgreSQL major version upgrades.
@@ -17,21 +15,10 @@ import dev.pghaadvisor.rules.Settings;
  * A major upgrade first restores the schema into a scratch cluster, because pg_upgrade's
  * own check can miss errors.
  */
-public final class Upgrades implements Component {
+public final class Upgrades extends Component {
 
-	@Override
-	public String id() {
-		return "upgrades";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
-	}
-
-	@Override
-	public boolean isIn(Shape shape, Settings settings) {
-		return true;
+	public Upgrades() {
+		super("upgrades", Phase.OPTION);
 	}
 
 	@Override

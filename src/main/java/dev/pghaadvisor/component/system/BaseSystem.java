@@ -10,29 +10,17 @@ import dev.pghaadvisor.plan.Flow.Party;
 import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.text.Message;
 
 /**
  * The base system on every host: kernel settings, firewall, upgrades and service startup.
  */
-public final class BaseSystem implements Component {
+public final class BaseSystem extends Component {
 
 	private static final String FIREWALL = "pg-ha-firewall.service";
 
-	@Override
-	public String id() {
-		return "host";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.KERNEL;
-	}
-
-	@Override
-	public boolean isIn(Shape shape, Settings settings) {
-		return true;
+	public BaseSystem() {
+		super("host", Phase.KERNEL);
 	}
 
 	@Override

@@ -16,14 +16,13 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Chosen;
-import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.text.Message;
 
 /**
  * Configures each host's journal, which all programs write to. Also sets how PostgreSQL
  * logs slow statements, waits and sessions. PostgreSQL logs checkpoints by default.
  */
-public final class Logs implements Component {
+public final class Logs extends Component {
 
 	private static final String JOURNAL = "systemd-journald.service";
 
@@ -34,19 +33,8 @@ public final class Logs implements Component {
 	private static final Choice.Ruled<Integer> SLOW_STATEMENT = new Choice.Ruled<>("log-min-duration-statement",
 			Values.numbers(1, 3600));
 
-	@Override
-	public String id() {
-		return "logs";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
-	}
-
-	@Override
-	public boolean isIn(Shape shape, Settings settings) {
-		return true;
+	public Logs() {
+		super("logs", Phase.OPTION);
 	}
 
 	@Override

@@ -13,19 +13,17 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
-import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleSource;
-import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.text.Message;
 
 /**
  * Sets up the PGDG repository, and warns about platforms that haven't been tested in the
  * lab.
  */
-public final class Packages implements Component {
+public final class Packages extends Component {
 
 	/** The script that adds the repository. */
 	public static final String SETUP = "/usr/local/sbin/pg-ha-pgdg";
@@ -35,19 +33,8 @@ public final class Packages implements Component {
 	private static final List<RuleSource> SOURCES = List
 		.of(new RuleSource("pgdg", "PostgreSQL: apt repository", "https://wiki.postgresql.org/wiki/Apt"));
 
-	@Override
-	public String id() {
-		return "packages";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.KERNEL;
-	}
-
-	@Override
-	public boolean isIn(Shape shape, Settings settings) {
-		return true;
+	public Packages() {
+		super("packages", Phase.KERNEL);
 	}
 
 	@Override

@@ -6,28 +6,15 @@ import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostFiles;
 import dev.pghaadvisor.bundle.view.HostView;
 import dev.pghaadvisor.plan.Phase;
-import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.rules.Settings;
 
 /**
  * systemd sandboxing for etcd, HAProxy and Keepalived. Patroni isn't sandboxed, because
  * its service also runs PostgreSQL with arbitrary extensions and archive commands.
  */
-public final class Sandbox implements Component {
+public final class Sandbox extends Component {
 
-	@Override
-	public String id() {
-		return "sandbox";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.OPTION;
-	}
-
-	@Override
-	public boolean isIn(Shape shape, Settings settings) {
-		return true;
+	public Sandbox() {
+		super("sandbox", Phase.OPTION);
 	}
 
 	@Override

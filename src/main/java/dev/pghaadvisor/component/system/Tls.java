@@ -29,19 +29,13 @@ import dev.pghaadvisor.text.Message;
  * password. A database host's certificate covers the VIP, the HAProxy hosts and the
  * user's DNS names, because HAProxy passes TLS through.
  */
-public final class Tls implements Component {
+public final class Tls extends Component {
 
 	private static final String TIMER = "pg-ha-certificates.timer";
 
-	@Override
-	public String id() {
-		return "tls";
-	}
-
-	/** TLS is set up first, because programs need their certificates to start. */
-	@Override
-	public Phase phase() {
-		return Phase.KERNEL;
+	public Tls() {
+		// TLS is set up first, because programs need their certificates to start.
+		super("tls", Phase.KERNEL);
 	}
 
 	@Override

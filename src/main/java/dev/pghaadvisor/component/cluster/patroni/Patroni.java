@@ -32,7 +32,6 @@ import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
-import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -49,7 +48,7 @@ import dev.pghaadvisor.text.Message;
  * commits wait until a replica streams, so site.yml only opens the entry point after
  * that.
  */
-public final class Patroni implements Component {
+public final class Patroni extends Component {
 
 	/** The SQL that exempts the superuser from the applications' limits. */
 	public static final String SUPERUSER = "/etc/patroni/superuser.sql";
@@ -59,19 +58,8 @@ public final class Patroni implements Component {
 
 	private static final String CHECK = "/usr/local/sbin/pg-ha-patroni-check";
 
-	@Override
-	public String id() {
-		return "patroni";
-	}
-
-	@Override
-	public Phase phase() {
-		return Phase.DATABASE;
-	}
-
-	@Override
-	public boolean isIn(Shape shape, Settings settings) {
-		return true;
+	public Patroni() {
+		super("patroni", Phase.DATABASE);
 	}
 
 	@Override

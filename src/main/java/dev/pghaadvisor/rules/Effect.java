@@ -178,10 +178,6 @@ public sealed interface Effect {
 	/** A warning, with an optional fix in {@code change}. */
 	record Warn(Message message, Message change, Harm harm, Map<String, String> fix) implements Effect {
 
-		public Warn(Message message, Message change) {
-			this(message, change, Harm.MODERATE, Map.of());
-		}
-
 	}
 
 	/**
@@ -201,10 +197,6 @@ public sealed interface Effect {
 	 * files.
 	 */
 	record Miss(Message message, Message change, Map<String, String> fix) implements Effect {
-
-		public Miss(Message message, Message change) {
-			this(message, change, Map.of());
-		}
 
 	}
 

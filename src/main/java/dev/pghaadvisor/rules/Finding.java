@@ -45,9 +45,14 @@ public record Finding(String rule, Kind kind, Effect effect, Map<String, String>
 	}
 
 	/** A warning that comes from code instead of a rule. */
-	public static Finding notice(String id, Kind kind, Harm harm, Words words) {
+	public static Finding notice(String id, Kind kind, Harm harm, Words words, RuleSource... sources) {
 		return new Finding(id, kind, new Effect.Warn(words.message(), words.change(), harm, Map.of()), Map.of(),
-				words.because(), List.of());
+				words.because(), List.of(sources));
+	}
+
+	/** A {@link #notice} about a moderate risk. */
+	public static Finding risk(String id, Words words, RuleSource... sources) {
+		return notice(id, Kind.RISK, Harm.MODERATE, words, sources);
 	}
 
 	/** The reason, after the answers that led to it. */

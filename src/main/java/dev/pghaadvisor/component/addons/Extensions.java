@@ -2,7 +2,6 @@ package dev.pghaadvisor.component.addons;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostFiles;
@@ -19,9 +18,9 @@ import dev.pghaadvisor.plan.settings.PostgresSettings.Setting;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
-import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.rules.Words;
 import dev.pghaadvisor.text.Message;
 
 /** Extensions that PostgreSQL loads at startup. */
@@ -95,16 +94,13 @@ public final class Extensions extends Component {
 	@Override
 	public List<Finding> concerns(ClusterPlan plan) {
 		if (hasApacheTimescale(plan)) {
-			return List.of(new Finding("timescaledb-is-the-apache-edition",
-					new Effect.Warn(Message.of("timescale"),
-							Message.of("timescale.change", plan.shape().platform().postgresql())),
-					Map.of(), Message.of("timescale.because"), List.of()));
+			return List.of(Finding.risk("timescaledb-is-the-apache-edition",
+					new Words(Message.of("timescale"),
+							Message.of("timescale.change", plan.shape().platform().postgresql()),
+							Message.of("timescale.because"))));
 		}
 		return (isIn(plan.shape(), plan.advice().settings()) && names(plan).isEmpty() && !plan.inventory().isExample())
-				? List.of(new Finding("no-library-is-listed",
-						new Effect.Warn(Message.of("no-library"), Message.of("no-library.change")), Map.of(),
-						Message.of("no-library.because"), List.of()))
-				: List.of();
+				? List.of(Finding.risk("no-library-is-listed", Words.of("no-library"))) : List.of();
 	}
 
 }

@@ -2,7 +2,6 @@ package dev.pghaadvisor.component.addons;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.bundle.Cluster;
@@ -16,11 +15,11 @@ import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.Standby;
-import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.rules.Words;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -37,8 +36,8 @@ import dev.pghaadvisor.text.Message;
  */
 public final class StandbyCluster extends Component {
 
-	private static final List<RuleSource> SOURCES = List.of(new RuleSource("patroni-standby",
-			"Patroni: standby cluster", "https://patroni.readthedocs.io/en/latest/standby_cluster.html"));
+	private static final RuleSource SOURCE = new RuleSource("patroni-standby", "Patroni: standby cluster",
+			"https://patroni.readthedocs.io/en/latest/standby_cluster.html");
 
 	public StandbyCluster() {
 		// A site without data is copied before its Patroni starts.
@@ -89,34 +88,28 @@ public final class StandbyCluster extends Component {
 			return List.of();
 		}
 		if (!OtherSite.isPossible(plan.shape())) {
-			return warning("standby-has-no-files", Harm.GRAVE, Message.of("standby.no-files"),
-					(plan.shape().platform().smallZip() && !plan.shape().hasExistingEtcd())
-							? Message.of("small-zip.standby.change") : Message.of("standby.no-files.change"),
-					Message.of("standby.no-files.because"));
+			Message change = (plan.shape().platform().smallZip() && !plan.shape().hasExistingEtcd())
+					? Message.of("small-zip.standby.change") : Message.of("standby.no-files.change");
+			return List.of(warning("standby-has-no-files", Harm.GRAVE,
+					new Words(Message.of("standby.no-files"), change, Message.of("standby.no-files.because"))));
 		}
 		if (OtherSite.of(plan).isEmpty()) {
-			return warning("standby-lacks-hosts", Harm.GRAVE, Message.of("standby.no-hosts"),
-					Message.of("standby.no-hosts.change"), Message.of("standby.no-hosts.because"));
+			return List.of(warning("standby-lacks-hosts", Harm.GRAVE, Words.of("standby.no-hosts")));
 		}
-		List<Finding> risks = new ArrayList<>(
-				warning("losing-the-leading-site", Harm.SERIOUS, Message.of("standby.unrehearsed"),
-						Message.of("standby.unrehearsed.change"), Message.of("standby.unrehearsed.because")));
+		List<Finding> risks = new ArrayList<>();
+		risks.add(warning("losing-the-leading-site", Harm.SERIOUS, Words.of("standby.unrehearsed")));
 		OtherSite other = OtherSite.of(plan).orElseThrow();
 		if (other.shape().single() && !plan.shape().single()) {
-			risks.addAll(warning("standby-is-one-server"));
+			risks.add(warning("standby-is-one-server", Harm.SERIOUS, Words.of("standby-is-one-server")));
 		}
 		if (other.sharesBackupHost() && !plan.advice().answers().is("sites", "one")) {
-			risks.addAll(warning("sites-share-a-backup-host"));
+			risks.add(warning("sites-share-a-backup-host", Harm.SERIOUS, Words.of("sites-share-a-backup-host")));
 		}
 		return risks;
 	}
 
-	private static List<Finding> warning(String id) {
-		return warning(id, Harm.SERIOUS, Message.of(id), Message.of(id + ".change"), Message.of(id + ".because"));
-	}
-
-	private static List<Finding> warning(String id, Harm harm, Message message, Message change, Message because) {
-		return List.of(new Finding(id, new Effect.Warn(message, change, harm, Map.of()), Map.of(), because, SOURCES));
+	private static Finding warning(String id, Harm harm, Words words) {
+		return Finding.notice(id, Finding.Kind.RISK, harm, words, SOURCE);
 	}
 
 	@Override

@@ -2,7 +2,6 @@ package dev.pghaadvisor.component.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostFiles;
@@ -12,11 +11,10 @@ import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
-import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
 import dev.pghaadvisor.rules.Settings;
-import dev.pghaadvisor.text.Message;
+import dev.pghaadvisor.rules.Words;
 
 /** The credentials and checks for an etcd that the bundle doesn't install. */
 public final class ExistingEtcd extends Component {
@@ -52,20 +50,16 @@ public final class ExistingEtcd extends Component {
 		if (!plan.shape().hasExistingEtcd()) {
 			return List.of();
 		}
-		List<Finding> findings = new ArrayList<>(List.of(new Finding("existing-etcd-is-yours",
-				new Effect.Warn(Message.of("etcd.yours"), Message.of("etcd.yours.change")), Map.of(),
-				Message.of("etcd.yours.because"), List.of())));
+		List<Finding> findings = new ArrayList<>(
+				List.of(Finding.risk("existing-etcd-is-yours", Words.of("etcd.yours"))));
 		if (plan.inventory().get(InventoryFields.ETCD_ENDPOINTS).size() == 1) {
-			findings.add(new Finding("existing-etcd-has-one-endpoint",
-					new Effect.Warn(Message.of("etcd.one-endpoint"), Message.of("etcd.one-endpoint.change")), Map.of(),
-					Message.of("etcd.one-endpoint.because"), List.of()));
+			findings.add(Finding.risk("existing-etcd-has-one-endpoint", Words.of("etcd.one-endpoint")));
 		}
 		Platform platform = plan.shape().platform();
 		if (!platform.pgdg() && !platform.has("patroni", "4.1")) {
-			findings.add(new Finding("existing-etcd-password-needs-newer-patroni",
-					new Effect.Warn(Message.of("etcd.password"), Message.of("etcd.password.change")), Map.of(),
-					Message.of("etcd.password.because"), List.of(new RuleSource("patroni-releases",
-							"Patroni: release notes", "https://patroni.readthedocs.io/en/latest/releases.html"))));
+			findings.add(Finding.risk("existing-etcd-password-needs-newer-patroni", Words.of("etcd.password"),
+					new RuleSource("patroni-releases", "Patroni: release notes",
+							"https://patroni.readthedocs.io/en/latest/releases.html")));
 		}
 		return findings;
 	}

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.component.cluster;
 
 import java.util.List;
-import java.util.Map;
 
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -10,17 +9,16 @@ import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
-import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
+import dev.pghaadvisor.rules.Words;
 import dev.pghaadvisor.text.Message;
 
 /** Logical replication slots that Patroni keeps across failovers. */
 public final class LogicalSlots extends Component {
 
-	private static final List<RuleSource> SOURCES = List
-		.of(new RuleSource("patroni-slots", "Patroni: permanent replication slots",
-				"https://patroni.readthedocs.io/en/latest/dynamic_configuration.html"));
+	private static final RuleSource SOURCE = new RuleSource("patroni-slots", "Patroni: permanent replication slots",
+			"https://patroni.readthedocs.io/en/latest/dynamic_configuration.html");
 
 	public LogicalSlots() {
 		super("slots", Phase.OPTION);
@@ -35,9 +33,7 @@ public final class LogicalSlots extends Component {
 	@Override
 	public List<Finding> concerns(ClusterPlan plan) {
 		return plan.inventory().logicalSlots().isEmpty() ? List.of()
-				: List.of(new Finding("logical-slots-repeat-changes",
-						new Effect.Warn(Message.of("logical-slots"), Message.of("logical-slots.change")), Map.of(),
-						Message.of("logical-slots.because"), SOURCES));
+				: List.of(Finding.risk("logical-slots-repeat-changes", Words.of("logical-slots"), SOURCE));
 	}
 
 }

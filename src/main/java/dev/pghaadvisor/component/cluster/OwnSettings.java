@@ -1,7 +1,6 @@
 package dev.pghaadvisor.component.cluster;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -13,16 +12,16 @@ import dev.pghaadvisor.plan.inventory.OwnSetting;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Advice;
-import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
+import dev.pghaadvisor.rules.Words;
 import dev.pghaadvisor.text.Message;
 
 /** The PostgreSQL settings that the user chose, which override all others. */
 public final class OwnSettings extends Component {
 
-	private static final List<RuleSource> SOURCES = List.of(new RuleSource("postgresql-wal",
-			"PostgreSQL: write-ahead log settings", "https://www.postgresql.org/docs/17/runtime-config-wal.html"));
+	private static final RuleSource SOURCE = new RuleSource("postgresql-wal", "PostgreSQL: write-ahead log settings",
+			"https://www.postgresql.org/docs/17/runtime-config-wal.html");
 
 	private static final RuleSource RELEASE_NOTES = new RuleSource("postgresql-19", "PostgreSQL 19",
 			"https://www.postgresql.org/docs/19/release-19.html");
@@ -49,10 +48,11 @@ public final class OwnSettings extends Component {
 	private static Optional<Finding> riskedCommits(ClusterPlan plan) {
 		List<String> risky = plan.unsafeSettings();
 		return risky.isEmpty() ? Optional.empty()
-				: Optional.of(new Finding("own-settings-risk-commits",
-						new Effect.Warn(Message.of("own-settings", String.join(", ", risky)),
-								Message.of("own-settings.change")),
-						Map.of(), Message.of("own-settings.because"), SOURCES));
+				: Optional.of(
+						Finding.risk("own-settings-risk-commits",
+								new Words(Message.of("own-settings", String.join(", ", risky)),
+										Message.of("own-settings.change"), Message.of("own-settings.because")),
+								SOURCE));
 	}
 
 	/** Only the tuning's own value doubles with PostgreSQL 19. */
@@ -62,9 +62,8 @@ public final class OwnSettings extends Component {
 		}
 		return plan.postgres()
 			.from(PostgresSettings.Layer.USER, "max_locks_per_transaction")
-			.map((own) -> new Finding("own-lock-limit-shrinks",
-					new Effect.Warn(Message.of("locks.fewer", own.value()), Message.of("locks.double")), Map.of(),
-					Message.of("locks.because"), List.of(RELEASE_NOTES)));
+			.map((own) -> Finding.risk("own-lock-limit-shrinks", new Words(Message.of("locks.fewer", own.value()),
+					Message.of("locks.double"), Message.of("locks.because")), RELEASE_NOTES));
 	}
 
 }

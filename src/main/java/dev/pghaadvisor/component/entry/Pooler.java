@@ -17,9 +17,9 @@ import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
-import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Settings;
+import dev.pghaadvisor.rules.Words;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -135,11 +135,9 @@ public final class Pooler extends Component {
 		if (!plan.shape().addOns().pooled() || pools.size() >= Pools.SMALL) {
 			return List.of();
 		}
-		return List.of(
-				new Finding("pools-are-small",
-						new Effect.Warn(Message.of("small-pools", pools.count(), pools.budget()),
-								Message.of("small-pools.change")),
-						Map.of(), Message.of("small-pools.because"), List.of()));
+		return List
+			.of(Finding.risk("pools-are-small", new Words(Message.of("small-pools", pools.count(), pools.budget()),
+					Message.of("small-pools.change"), Message.of("small-pools.because"))));
 	}
 
 }

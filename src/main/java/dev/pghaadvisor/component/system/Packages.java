@@ -17,6 +17,7 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Harm;
 import dev.pghaadvisor.rules.RuleSource;
+import dev.pghaadvisor.rules.Words;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -57,16 +58,12 @@ public final class Packages extends Component {
 	/** Warnings about a platform, for the report and the bundle. */
 	public static List<Finding> warnings(Platform platform) {
 		if (platform.enterpriseLinux()) {
-			return List.of(new Finding(
-					"config-files-only", new Effect.Warn(Message.of("platform.config-only"),
-							Message.of("platform.config-only.change"), Harm.GRAVE, Map.of()),
-					Map.of(), Message.of("platform.config-only.because"), List.of()));
+			return List.of(Finding.notice("config-files-only", Finding.Kind.RISK, Harm.GRAVE,
+					Words.of("platform.config-only")));
 		}
 		List<Finding> warnings = new ArrayList<>();
 		if (platform.smallZip()) {
-			warnings.add(new Finding("small-zip",
-					new Effect.Warn(Message.of("small-zip.warning"), Message.of("small-zip.warning.change")), Map.of(),
-					Message.of("small-zip.warning.because"), List.of()));
+			warnings.add(Finding.risk("small-zip", Words.of("small-zip.warning")));
 		}
 		if (!PlatformProof.isProven(platform, RECORDED)) {
 			PlatformProof proof = PlatformProof.of(platform, RECORDED);

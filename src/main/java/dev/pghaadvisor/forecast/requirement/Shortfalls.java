@@ -139,9 +139,7 @@ public final class Shortfalls {
 		if (facts.overlap() == 0) {
 			return Optional.empty();
 		}
-		Words words = Words.of("late-demotion");
-		return Optional.of(new Finding("demotion-outlasts-the-lease", Finding.Kind.RISK,
-				new Effect.Warn(words.message(), words.change()), Map.of(), words.because(), List.of(SOURCE)));
+		return Optional.of(Finding.risk("demotion-outlasts-the-lease", Words.of("late-demotion"), SOURCE));
 	}
 
 	/** Names the cheapest way to meet the outage limit. */

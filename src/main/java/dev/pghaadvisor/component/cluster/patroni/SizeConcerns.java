@@ -15,6 +15,7 @@ import dev.pghaadvisor.plan.inventory.OwnSetting;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleSource;
+import dev.pghaadvisor.rules.Words;
 import dev.pghaadvisor.text.Decimal;
 import dev.pghaadvisor.text.Message;
 
@@ -51,23 +52,22 @@ public final class SizeConcerns {
 		if (restore.minutes() < LONG * 60) {
 			return Optional.empty();
 		}
-		Effect warn = new Effect.Warn(restore.asRebuild(), Message.of("rebuild.faster-repository"));
-		return Optional.of(new Finding("rebuild-takes-hours", warn, Map.of(), Message.of("rebuild.unthrottled"),
-				List.of(STANDBY)));
+		Words words = new Words(restore.asRebuild(), Message.of("rebuild.faster-repository"),
+				Message.of("rebuild.unthrottled"));
+		return Optional.of(Finding.risk("rebuild-takes-hours", words, STANDBY));
 	}
 
 	private static Optional<Finding> cloning(Rebuild rebuild) {
 		if (rebuild.hours() < LONG) {
 			return Optional.empty();
 		}
-		Effect warn = new Effect.Warn(
+		Words words = new Words(
 				Message.of("rebuild.cloning", rebuild.time(), rebuild.gigabytes(), rebuild.network())
 					.then(Message.of("rebuild.throttled")),
-				Message.of("rebuild.faster-network").when(!rebuild.isAtMaxRate()));
-		return Optional.of(new Finding("rebuild-takes-hours", warn, Map.of(),
+				Message.of("rebuild.faster-network").when(!rebuild.isAtMaxRate()),
 				Message.of("rebuild.cloning.because", rebuild.gigabytes(), rebuild.speed())
-					.then(Message.of("rebuild.each-tb").when(rebuild.isOfAtLeastThat())),
-				List.of(STANDBY)));
+					.then(Message.of("rebuild.each-tb").when(rebuild.isOfAtLeastThat())));
+		return Optional.of(Finding.risk("rebuild-takes-hours", words, STANDBY));
 	}
 
 	/**
@@ -84,13 +84,13 @@ public final class SizeConcerns {
 		// A slot can use up to half of the disk.
 		long disk = (long) Math.ceil(copying.needed() * 2 / 1024.0);
 		Copying faster = copying.fastEnough();
-		Effect warn = new Effect.Warn(
+		Words words = new Words(
 				Message.of("copying.slow", copying.rebuild().gigabytes(), copying.rebuild().time(),
 						copying.maxWalRate()),
 				faster.losesSlot() ? Message.of("copying.change", disk)
-						: Message.of("copying.change-or-link", disk, faster.rebuild().network()));
-		return Optional.of(new Finding("copy-outruns-its-slot", warn, Map.of(),
-				Message.of("copying.because", copying.peak()), List.of(STANDBY)));
+						: Message.of("copying.change-or-link", disk, faster.rebuild().network()),
+				Message.of("copying.because", copying.peak()));
+		return Optional.of(Finding.risk("copy-outruns-its-slot", words, STANDBY));
 	}
 
 	/** Warns if there isn't enough memory for the requested number of connections. */

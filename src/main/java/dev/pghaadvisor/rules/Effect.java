@@ -10,12 +10,27 @@ public sealed interface Effect {
 
 	/** The effect's keyword in rule files. */
 	default String word() {
-		return "warn";
+		return switch (this) {
+			case Warn _, Suggest _, Miss _ -> "warn";
+			case SetValue _ -> "set";
+			case Favour _ -> "favour";
+			case RequireFull _ -> "require";
+			case SimpleSuffices _ -> "suffice";
+			case Prevail prevail -> (prevail.design() == Design.FULL) ? "require" : "suffice";
+			case ManualFailover _ -> Failover.CONDITION;
+			case Block _ -> "block";
+		};
 	}
 
 	/** A short form of the effect, such as "full +2" or "ttl = 20". */
 	default String detail() {
-		return message().english();
+		return switch (this) {
+			case Warn _, Suggest _, Miss _, Block _ -> message().english();
+			case SetValue set -> set.setting() + " = " + set.value();
+			case Favour favour -> favour.design().id() + " +" + favour.weight();
+			case RequireFull _, SimpleSuffices _, Prevail _ -> side().orElseThrow().id();
+			case ManualFailover _ -> Failover.MANUAL.id();
+		};
 	}
 
 	/** The effect as the pages tell it, such as "favour full +2". */
@@ -53,6 +68,7 @@ public sealed interface Effect {
 	default Optional<Design> side() {
 		return switch (this) {
 			case Favour favour -> Optional.of(favour.design());
+			case Prevail prevail -> Optional.of(prevail.design());
 			case RequireFull _ -> Optional.of(Design.FULL);
 			case SimpleSuffices _ -> Optional.of(Design.SIMPLE);
 			case ManualFailover _ -> Optional.of(Design.SIMPLE);
@@ -68,16 +84,6 @@ public sealed interface Effect {
 	/** Requires the full design. */
 	record RequireFull() implements Effect {
 
-		@Override
-		public String word() {
-			return "require";
-		}
-
-		@Override
-		public String detail() {
-			return Design.FULL.id();
-		}
-
 	}
 
 	/**
@@ -85,16 +91,6 @@ public sealed interface Effect {
 	 * required.
 	 */
 	record SimpleSuffices() implements Effect {
-
-		@Override
-		public String word() {
-			return "suffice";
-		}
-
-		@Override
-		public String detail() {
-			return Design.SIMPLE.id();
-		}
 
 	}
 
@@ -104,16 +100,6 @@ public sealed interface Effect {
 	 */
 	record ManualFailover() implements Effect {
 
-		@Override
-		public String word() {
-			return Failover.CONDITION;
-		}
-
-		@Override
-		public String detail() {
-			return Failover.MANUAL.id();
-		}
-
 	}
 
 	/**
@@ -121,21 +107,6 @@ public sealed interface Effect {
 	 * this effect.
 	 */
 	record Prevail(Design design) implements Effect {
-
-		@Override
-		public String word() {
-			return (this.design == Design.FULL) ? "require" : "suffice";
-		}
-
-		@Override
-		public String detail() {
-			return this.design.id();
-		}
-
-		@Override
-		public Optional<Design> side() {
-			return Optional.of(this.design);
-		}
 
 	}
 
@@ -148,30 +119,10 @@ public sealed interface Effect {
 			}
 		}
 
-		@Override
-		public String word() {
-			return "favour";
-		}
-
-		@Override
-		public String detail() {
-			return this.design.id() + " +" + this.weight;
-		}
-
 	}
 
 	/** Assigns a value to a setting. */
 	record SetValue(String setting, String value) implements Effect {
-
-		@Override
-		public String word() {
-			return "set";
-		}
-
-		@Override
-		public String detail() {
-			return this.setting + " = " + this.value;
-		}
 
 	}
 
@@ -204,11 +155,6 @@ public sealed interface Effect {
 	 * Rules out both designs. {@code change} describes how to make a design possible.
 	 */
 	record Block(Message message, Message change) implements Effect {
-
-		@Override
-		public String word() {
-			return "block";
-		}
 
 	}
 

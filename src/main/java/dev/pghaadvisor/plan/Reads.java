@@ -1,7 +1,6 @@
 package dev.pghaadvisor.plan;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 import dev.pghaadvisor.plan.settings.PostgresSettings;
@@ -31,8 +30,7 @@ public record Reads(int oldest, int peak, Message because, boolean fallBack) {
 			Values.numbers(0, A_DAY));
 
 	/** Whether the leader serves reads when no replica is healthy. */
-	public static final Choice.Ruled<Boolean> FALL_BACK = new Choice.Ruled<>("reads-fall-back",
-			Values.of(Map.of("on", true, "off", false)));
+	public static final Choice.Ruled<Boolean> FALL_BACK = new Choice.Ruled<>("reads-fall-back", Values.ON_OFF);
 
 	/** The choices used by every part that routes reads to replicas. */
 	public static final List<Choice<?>> CHOICES = List.of(OLDEST, FALL_BACK);

@@ -20,6 +20,8 @@ import dev.pghaadvisor.yaml.Nearest;
  */
 public final class Values<T> {
 
+	public static final Values<Boolean> ON_OFF = of(Map.of("on", true, "off", false));
+
 	/** Maximum length of a string that is parsed as a number. */
 	private static final int MAX_DIGITS = 18;
 

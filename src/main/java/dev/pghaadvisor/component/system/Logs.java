@@ -2,7 +2,6 @@ package dev.pghaadvisor.component.system;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.HostFiles;
@@ -26,8 +25,7 @@ public final class Logs extends Component {
 
 	private static final String JOURNAL = "systemd-journald.service";
 
-	private static final Choice.Ruled<Boolean> SESSIONS = new Choice.Ruled<>("log-connections",
-			Values.of(Map.of("on", true, "off", false)));
+	private static final Choice.Ruled<Boolean> SESSIONS = new Choice.Ruled<>("log-connections", Values.ON_OFF);
 
 	/** Threshold for logging slow statements, in seconds. */
 	private static final Choice.Ruled<Integer> SLOW_STATEMENT = new Choice.Ruled<>("log-min-duration-statement",

@@ -26,8 +26,7 @@ public record PostgresSettings(List<Setting> settings) {
 			Values.numbers(1, 3600));
 
 	/** Specifies whether the inventory lists libraries to preload. */
-	public static final Choice.Ruled<Boolean> PRELOAD = new Choice.Ruled<>("preload",
-			Values.of(Map.of("on", true, "off", false)));
+	public static final Choice.Ruled<Boolean> PRELOAD = new Choice.Ruled<>("preload", Values.ON_OFF);
 
 	/**
 	 * The unit of a plain number, for each setting that is read as a size or a time

@@ -1,7 +1,5 @@
 package dev.pghaadvisor.plan.settings;
 
-import java.util.Map;
-
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Choice;
@@ -19,14 +17,11 @@ import dev.pghaadvisor.rules.Settings;
  */
 public record Synchronous(boolean on, int nodeCount, boolean strict, boolean quorum) {
 
-	public static final Choice.Ruled<Boolean> QUORUM = new Choice.Ruled<>("synchronous-quorum",
-			Values.of(Map.of("on", true, "off", false)));
+	public static final Choice.Ruled<Boolean> QUORUM = new Choice.Ruled<>("synchronous-quorum", Values.ON_OFF);
 
-	public static final Choice.Ruled<Boolean> STRICT = new Choice.Ruled<>("synchronous-strict",
-			Values.of(Map.of("on", true, "off", false)));
+	public static final Choice.Ruled<Boolean> STRICT = new Choice.Ruled<>("synchronous-strict", Values.ON_OFF);
 
-	public static final Choice.Ruled<Boolean> MODE = new Choice.Ruled<>("synchronous-mode",
-			Values.of(Map.of("on", true, "off", false)));
+	public static final Choice.Ruled<Boolean> MODE = new Choice.Ruled<>("synchronous-mode", Values.ON_OFF);
 
 	public static final Choice.Ruled<Integer> NODE_COUNT = new Choice.Ruled<>("synchronous-node-count",
 			Values.numbers(0, 2));

@@ -1,7 +1,5 @@
 package dev.pghaadvisor.plan.shape;
 
-import java.util.Map;
-
 import dev.pghaadvisor.plan.inventory.S3;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
@@ -25,11 +23,9 @@ public record AddOns(Pooler pooler, Backups backups, boolean monitoring, boolean
 	public static final Choice.Ruled<Backups> BACKUPS = new Choice.Ruled<>("backup-repository",
 			Values.of(Backups.class));
 
-	public static final Choice.Ruled<Boolean> MONITORING = new Choice.Ruled<>("exporters",
-			Values.of(Map.of("on", true, "off", false)));
+	public static final Choice.Ruled<Boolean> MONITORING = new Choice.Ruled<>("exporters", Values.ON_OFF);
 
-	public static final Choice.Ruled<Boolean> REPORTING = new Choice.Ruled<>("reporting-replica",
-			Values.of(Map.of("on", true, "off", false)));
+	public static final Choice.Ruled<Boolean> REPORTING = new Choice.Ruled<>("reporting-replica", Values.ON_OFF);
 
 	/** PgBouncer's {@code pool_mode}. */
 	public enum Pooler implements Named {

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.component.cluster.patroni;
 
 import java.util.List;
-import java.util.Map;
 
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.settings.PostgresSettings.Scope;
@@ -19,8 +18,7 @@ import dev.pghaadvisor.text.Message;
  */
 final class Conflicts {
 
-	static final Choice.Ruled<Boolean> FEEDBACK = new Choice.Ruled<>("hot-standby-feedback",
-			Values.of(Map.of("on", true, "off", false)));
+	static final Choice.Ruled<Boolean> FEEDBACK = new Choice.Ruled<>("hot-standby-feedback", Values.ON_OFF);
 
 	/**
 	 * The maximum delay in seconds. A replica that is being promoted must not wait long

@@ -1,8 +1,5 @@
 package dev.pghaadvisor.bundle;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,6 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+
+import org.apache.commons.io.function.Uncheck;
+import org.springframework.core.io.ClassPathResource;
 
 /** The files in {@code src/bundle/ansible}, which bundles get unchanged. */
 final class AnsibleFiles {
@@ -53,13 +53,10 @@ final class AnsibleFiles {
 	}
 
 	private static Optional<String> read(String path) {
-		try (InputStream stream = AnsibleFiles.class.getResourceAsStream("/ansible/" + path)) {
-			return (stream != null) ? Optional.of(new String(stream.readAllBytes(), StandardCharsets.UTF_8))
-					: Optional.empty();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read the Ansible file " + path, ex);
-		}
+		return Optional.of(new ClassPathResource("/ansible/" + path, AnsibleFiles.class))
+			.filter(ClassPathResource::exists)
+			.map((file) -> Uncheck.get(() -> file.getContentAsString(StandardCharsets.UTF_8),
+					() -> "Cannot read the Ansible file " + path));
 	}
 
 }

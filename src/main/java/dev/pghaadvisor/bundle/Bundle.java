@@ -18,6 +18,7 @@ import java.util.zip.DeflaterInputStream;
 
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
+import org.apache.commons.io.function.Uncheck;
 
 /** One cluster's files, sorted by path and available as a reproducible zip archive. */
 public final class Bundle {
@@ -92,16 +93,10 @@ public final class Bundle {
 	}
 
 	private static byte[] deflate(byte[] content) {
-		Deflater deflater = new Deflater(Deflater.BEST_SPEED, true);
-		try (InputStream stream = new DeflaterInputStream(new ByteArrayInputStream(content), deflater,
-				content.length + 1)) {
-			return stream.readAllBytes();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Reading from memory failed", ex);
-		}
-		finally {
-			deflater.end();
+		try (Deflater deflater = new Deflater(Deflater.BEST_SPEED, true)) {
+			InputStream stream = new DeflaterInputStream(new ByteArrayInputStream(content), deflater,
+					content.length + 1);
+			return Uncheck.get(stream::readAllBytes, () -> "Reading from memory failed");
 		}
 	}
 

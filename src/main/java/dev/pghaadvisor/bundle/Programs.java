@@ -1,8 +1,5 @@
 package dev.pghaadvisor.bundle;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,6 +8,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
+import org.apache.commons.io.function.Uncheck;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.Resource;
 
 /**
  * The Python package in {@code src/bundle/python}, which hosts get unchanged.
@@ -64,15 +65,12 @@ final class Programs {
 	}
 
 	private static String read(String module) {
-		try (InputStream stream = Programs.class.getResourceAsStream("/programs/" + module + ".py")) {
-			if (stream == null) {
-				throw new IllegalArgumentException("There is no host program named " + module);
-			}
-			return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+		Resource file = new ClassPathResource("/programs/" + module + ".py", Programs.class);
+		if (!file.exists()) {
+			throw new IllegalArgumentException("There is no host program named " + module);
 		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read the host program " + module, ex);
-		}
+		return Uncheck.get(() -> file.getContentAsString(StandardCharsets.UTF_8),
+				() -> "Cannot read the host program " + module);
 	}
 
 }

@@ -1,8 +1,6 @@
 package dev.pghaadvisor.rules;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +15,9 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.yaml.Nearest;
 import org.apache.commons.codec.digest.DigestUtils;
+import org.apache.commons.io.function.Uncheck;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.Resource;
 
 /**
  * The contents of the rule files, by file name.
@@ -56,15 +57,11 @@ record RuleFiles(SortedMap<String, String> texts, List<String> optionFiles, Set<
 	static RuleFiles bundled() {
 		SortedMap<String, String> texts = new TreeMap<>();
 		for (String name : names(OF_OPTIONS)) {
-			try (InputStream in = RuleFiles.class.getResourceAsStream(BUNDLED + name)) {
-				if (in == null) {
-					throw new IllegalStateException("The advisor was packaged without " + name);
-				}
-				texts.put(name, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+			Resource file = new ClassPathResource(BUNDLED + name, RuleFiles.class);
+			if (!file.exists()) {
+				throw new IllegalStateException("The advisor was packaged without " + name);
 			}
-			catch (IOException ex) {
-				throw new UncheckedIOException(ex);
-			}
+			texts.put(name, Uncheck.apply(file::getContentAsString, StandardCharsets.UTF_8));
 		}
 		return new RuleFiles(texts, OF_OPTIONS, Set.of());
 	}

@@ -1,8 +1,5 @@
 package dev.pghaadvisor.advice.earlier;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +8,9 @@ import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.rules.Design;
+import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.ClassPathResource;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
@@ -108,13 +107,11 @@ enum Released {
 	}
 
 	private static Map<String, List<Map<String, Object>>> read() {
-		try (InputStream file = Released.class.getResourceAsStream("/released-designs.yaml")) {
-			return new YAMLMapper().readValue(file, new TypeReference<Map<String, List<Map<String, Object>>>>() {
-			});
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read released-designs.yaml", ex);
-		}
+		byte[] yaml = Uncheck.get(
+				new ClassPathResource("/released-designs.yaml", Released.class)::getContentAsByteArray,
+				() -> "Cannot read released-designs.yaml");
+		return new YAMLMapper().readValue(yaml, new TypeReference<Map<String, List<Map<String, Object>>>>() {
+		});
 	}
 
 }

@@ -1,7 +1,5 @@
 package dev.pghaadvisor.forecast.evidence;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +15,7 @@ import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.rules.Design;
-
+import org.apache.commons.io.function.Uncheck;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.util.function.SingletonSupplier;
@@ -47,27 +45,19 @@ public final class Measurements {
 	}
 
 	private static SortedMap<String, Supplier<Evidence>> list() {
-		try {
-			SortedMap<String, Supplier<Evidence>> files = new TreeMap<>();
-			// Spring can list folders in nested jars.
-			for (Resource file : new PathMatchingResourcePatternResolver().getResources(BUNDLED)) {
-				String name = String.valueOf(file.getFilename());
-				files.put(name, SingletonSupplier.of(() -> read(name, file)));
-			}
-			return files;
+		SortedMap<String, Supplier<Evidence>> files = new TreeMap<>();
+		// Spring can list folders in nested jars.
+		for (Resource file : Uncheck.get(() -> new PathMatchingResourcePatternResolver().getResources(BUNDLED),
+				() -> "Cannot read " + BUNDLED)) {
+			String name = String.valueOf(file.getFilename());
+			files.put(name, SingletonSupplier.of(() -> read(name, file)));
 		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read " + BUNDLED, ex);
-		}
+		return files;
 	}
 
 	private static Evidence read(String name, Resource file) {
-		try {
-			return named(name, Evidence.read(name, file.getContentAsString(StandardCharsets.UTF_8)));
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read " + name, ex);
-		}
+		String json = Uncheck.get(() -> file.getContentAsString(StandardCharsets.UTF_8), () -> "Cannot read " + name);
+		return named(name, Evidence.read(name, json));
 	}
 
 	/**

@@ -1,7 +1,5 @@
 package dev.pghaadvisor.forecast.evidence;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
@@ -9,12 +7,12 @@ import java.util.Properties;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.rules.Design;
+import dev.pghaadvisor.text.Message;
+import org.apache.commons.io.function.Uncheck;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.support.PropertiesLoaderUtils;
 import org.springframework.util.function.SingletonSupplier;
-
-import dev.pghaadvisor.rules.Design;
-import dev.pghaadvisor.text.Message;
 
 /**
  * The seconds that a query with our client settings waited after the leader lost power.
@@ -43,7 +41,8 @@ public record QueryWait(long least, long most) {
 			.filter((setup) -> (setup == RecordedSetup.SIMPLE) == (design == Design.SIMPLE))
 			.flatMap((setup) -> RecordedFailure.POWER_LOSS.takes(setup).stream())
 			.map((take) -> Math.round(take.client(DesignRecording.TUNED).orElseThrow().longestHangSeconds()));
-		Properties drivers = drivers();
+		Properties drivers = Uncheck.get(() -> PropertiesLoaderUtils.loadProperties(new ClassPathResource(DRIVERS)),
+				() -> "Cannot read " + DRIVERS);
 		LongSummaryStatistics all = Stream
 			.concat(places,
 					drivers.stringPropertyNames()
@@ -53,15 +52,6 @@ public record QueryWait(long least, long most) {
 			.mapToLong(Long::longValue)
 			.summaryStatistics();
 		return new QueryWait(all.getMin(), all.getMax());
-	}
-
-	private static Properties drivers() {
-		try {
-			return PropertiesLoaderUtils.loadProperties(new ClassPathResource(DRIVERS));
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read " + DRIVERS, ex);
-		}
 	}
 
 	public Message words() {

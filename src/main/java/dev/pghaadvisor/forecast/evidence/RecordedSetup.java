@@ -1,14 +1,12 @@
 package dev.pghaadvisor.forecast.evidence;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
 
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.questionnaire.Named;
-
+import org.apache.commons.io.function.Uncheck;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -37,12 +35,9 @@ public enum RecordedSetup implements Named {
 	}
 
 	private static DesignRecording read(String name) {
-		try {
-			return DesignRecording.read(name, new ClassPathResource(name).getContentAsString(StandardCharsets.UTF_8));
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read " + name, ex);
-		}
+		String json = Uncheck.get(() -> new ClassPathResource(name).getContentAsString(StandardCharsets.UTF_8),
+				() -> "Cannot read " + name);
+		return DesignRecording.read(name, json);
 	}
 
 	public DesignRecording recording() {

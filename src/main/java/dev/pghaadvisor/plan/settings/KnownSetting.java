@@ -1,7 +1,5 @@
 package dev.pghaadvisor.plan.settings;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -13,8 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.text.Message;
-
+import org.apache.commons.io.function.Uncheck;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.Resource;
 
 /**
  * A setting's type and limits in a range of PostgreSQL versions, from
@@ -37,20 +36,16 @@ public record KnownSetting(String name, int since, int until, boolean restart, S
 	private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,18}([.][0-9]{1,18})?");
 
 	private static List<KnownSetting> readAll() {
-		try {
-			return new ClassPathResource("postgresql-settings.tsv", KnownSetting.class.getClassLoader())
-				.getContentAsString(StandardCharsets.UTF_8)
-				.lines()
-				.filter((line) -> !line.startsWith("#"))
-				.map((line) -> List.of(line.split("\t")))
-				.map((cells) -> new KnownSetting(cells.get(0), Integer.parseInt(cells.get(1)),
-						Integer.parseInt(cells.get(2)), cells.get(3).equals("restart"), cells.get(4),
-						cells.subList(5, cells.size())))
-				.toList();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read the list of PostgreSQL's settings", ex);
-		}
+		Resource file = new ClassPathResource("postgresql-settings.tsv", KnownSetting.class.getClassLoader());
+		String table = Uncheck.get(() -> file.getContentAsString(StandardCharsets.UTF_8),
+				() -> "Cannot read the list of PostgreSQL's settings");
+		return table.lines()
+			.filter((line) -> !line.startsWith("#"))
+			.map((line) -> List.of(line.split("\t")))
+			.map((cells) -> new KnownSetting(cells.get(0), Integer.parseInt(cells.get(1)),
+					Integer.parseInt(cells.get(2)), cells.get(3).equals("restart"), cells.get(4),
+					cells.subList(5, cells.size())))
+			.toList();
 	}
 
 	/** One setting in all versions that have it. */

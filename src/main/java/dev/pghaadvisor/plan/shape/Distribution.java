@@ -1,7 +1,5 @@
 package dev.pghaadvisor.plan.shape;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +13,7 @@ import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.pghaadvisor.yaml.YamlReader;
-
+import org.apache.commons.io.function.Uncheck;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
@@ -63,33 +61,20 @@ public record Distribution(String name, String release, String suite,
 	}
 
 	private static List<Distribution> readAll() {
-		try {
-			return Stream
-				.of(new PathMatchingResourcePatternResolver(Distribution.class.getClassLoader())
-					.getResources("classpath*:platforms/*.yaml"))
-				.map(Distribution::read)
-				.sorted(Comparator.comparing(Distribution::id))
-				.toList();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot list the platforms", ex);
-		}
+		Resource[] files = Uncheck
+			.get(() -> new PathMatchingResourcePatternResolver(Distribution.class.getClassLoader())
+				.getResources("classpath*:platforms/*.yaml"), () -> "Cannot list the platforms");
+		return Stream.of(files).map(Distribution::read).sorted(Comparator.comparing(Distribution::id)).toList();
 	}
 
 	private static Distribution read(Resource file) {
-		try {
-			YamlReader yaml = new YamlReader();
-			Distribution read = yaml.bind(
-					yaml.read(String.valueOf(file.getFilename()), file.getContentAsString(StandardCharsets.UTF_8)),
-					Distribution.class);
-			if (read == null) {
-				throw new IllegalStateException(String.join("\n", yaml.problems()));
-			}
-			return read;
+		String text = Uncheck.get(() -> file.getContentAsString(StandardCharsets.UTF_8), () -> "Cannot read " + file);
+		YamlReader yaml = new YamlReader();
+		Distribution read = yaml.bind(yaml.read(String.valueOf(file.getFilename()), text), Distribution.class);
+		if (read == null) {
+			throw new IllegalStateException(String.join("\n", yaml.problems()));
 		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read " + file, ex);
-		}
+		return read;
 	}
 
 	static Optional<Distribution> find(String id) {

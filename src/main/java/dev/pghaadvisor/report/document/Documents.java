@@ -1,7 +1,5 @@
 package dev.pghaadvisor.report.document;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -13,11 +11,11 @@ import dev.pghaadvisor.text.Medium;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.text.TextConversion;
 import dev.pghaadvisor.text.Wording;
+import org.apache.commons.io.function.Uncheck;
+import org.springframework.core.io.ClassPathResource;
 import org.thymeleaf.context.Context;
 import org.thymeleaf.spring6.SpringTemplateEngine;
 import org.thymeleaf.templateresolver.ClassLoaderTemplateResolver;
-
-import org.springframework.core.io.ClassPathResource;
 
 /**
  * Renders the report files for the bundle. The files don't depend on time or location, so
@@ -28,7 +26,9 @@ public final class Documents {
 	static final String STANDALONE = "report/standalone";
 
 	/** The site's stylesheet, so that downloaded reports look like the web pages. */
-	private static final String CSS = stylesheet();
+	private static final String CSS = Uncheck.get(
+			() -> new ClassPathResource("static/css/report.css").getContentAsString(StandardCharsets.UTF_8),
+			() -> "Cannot read the report stylesheet");
 
 	/**
 	 * The files are always in English and need no web application, so they have their own
@@ -45,15 +45,6 @@ public final class Documents {
 		this.pages.setTemplateEngineMessageSource(Medium.PAGE.messages());
 		Wording english = new Wording(Medium.PAGE, Locale.ENGLISH, (written) -> false);
 		new TextConversion((value, context) -> english.of(value)).addTo(this.pages);
-	}
-
-	private static String stylesheet() {
-		try {
-			return new ClassPathResource("static/css/report.css").getContentAsString(StandardCharsets.UTF_8);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read the report stylesheet", ex);
-		}
 	}
 
 	/** The variables of a page that has its styles in it. */

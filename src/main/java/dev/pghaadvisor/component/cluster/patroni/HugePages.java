@@ -49,18 +49,15 @@ public record HugePages(long count, long buffers) {
 			return Optional.empty();
 		}
 		long buffers = plan.postgres().megabytes("shared_buffers");
-		return Optional.of(new HugePages(ceilDiv(sharedMemory(plan), SIZE), ceilDiv(buffers, SIZE)));
+		return Optional.of(new HugePages(Math.ceilDiv(sharedMemory(plan), SIZE), Math.ceilDiv(buffers, SIZE)));
 	}
 
 	/** MiB of shared memory that PostgreSQL needs to start. */
 	public static long sharedMemory(ClusterPlan plan) {
 		long buffers = plan.postgres().megabytes("shared_buffers");
 		long sessions = plan.postgres().number("max_connections") + plan.postgres().number("max_worker_processes");
-		return buffers + ceilDiv(buffers, BUFFERS_PER_DESCRIPTORS) + ceilDiv(sessions, SESSIONS_PER_MEGABYTE) + BESIDE;
-	}
-
-	private static long ceilDiv(long number, long by) {
-		return -Math.floorDiv(-number, by);
+		return buffers + Math.ceilDiv(buffers, BUFFERS_PER_DESCRIPTORS) + Math.ceilDiv(sessions, SESSIONS_PER_MEGABYTE)
+				+ BESIDE;
 	}
 
 	/** The reserved memory in MiB. */

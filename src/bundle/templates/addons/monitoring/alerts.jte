@@ -1,5 +1,4 @@
 @import dev.pghaadvisor.bundle.Cluster
-@import dev.pghaadvisor.component.addons.Reporting
 @import dev.pghaadvisor.plan.shape.Role
 @param Cluster cluster
 !{var ours = "cluster=\"" + cluster.ofSite(cluster.name()) + "\"";}
@@ -106,7 +105,7 @@ groups:
       - alert: ReplicaLags
         @if(cluster.plan().shape().hasReportingReplica())
         # The reporting replica lags on purpose.
-        expr: pg_ha_replay_lag_bytes{${ours}, member!="${Reporting.host(cluster.plan()).name().value()}"} > 64 * 2^20
+        expr: pg_ha_replay_lag_bytes{${ours}, member!="${cluster.plan().reportingHost().name().value()}"} > 64 * 2^20
         @else
         expr: pg_ha_replay_lag_bytes{${ours}} > 64 * 2^20
         @endif

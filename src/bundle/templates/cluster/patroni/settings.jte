@@ -2,7 +2,6 @@
 @import dev.pghaadvisor.bundle.view.Member
 @import dev.pghaadvisor.bundle.view.TlsFiles
 @import dev.pghaadvisor.component.addons.Backups
-@import dev.pghaadvisor.component.addons.Reporting
 @import dev.pghaadvisor.plan.network.Ports
 @import dev.pghaadvisor.plan.shape.Role
 @param HostView host
@@ -10,7 +9,7 @@
 port = ${Ports.PATRONI}
 members = ${host.toml(host.members(Role.POSTGRESQL).stream().map(Member::name).toList())}
 addresses = ${host.toml(host.members(Role.POSTGRESQL).stream().map(Member::address).toList())}
-reporting_replica = ${host.toml(host.plan().shape().hasReportingReplica() ? Reporting.host(host.plan()).name().value() : "")}
+reporting_replica = ${host.toml(host.plan().shape().hasReportingReplica() ? host.plan().reportingHost().name().value() : "")}
 # Patroni has only reported the state "streaming" since version 3.0.4.
 replicating_states = ["streaming"${host.platform().has("patroni", "3.0.4") ? "" : ", \"running\""}]
 # site.yml only replaces an archive_command that starts with this or /bin/true.

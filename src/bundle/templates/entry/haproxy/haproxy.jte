@@ -1,4 +1,3 @@
-@import dev.pghaadvisor.component.addons.Reporting
 @import dev.pghaadvisor.plan.inventory.InventoryFields
 @import dev.pghaadvisor.plan.shape.Role
 @import dev.pghaadvisor.bundle.view.HostView
@@ -165,7 +164,7 @@ backend pooler_checks
 
 @endif
 @if(host.plan().shape().hasReportingReplica())
-!{var reporting = Reporting.host(host.plan());}
+!{var reporting = host.plan().reportingHost();}
 listen postgresql_reports
     bind *:${Ports.HAPROXY_REPORTS}${transparent}
     maxconn ${sessions.perServer()}

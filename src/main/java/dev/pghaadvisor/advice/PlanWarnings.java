@@ -87,10 +87,10 @@ final class PlanWarnings {
 			return advice.warnings().stream();
 		}
 		advice.answers().settled().forEach(facts::putIfAbsent);
-		Advice built = book.advise(Answers.of(book.questionnaire(), facts), plan.shape().design(),
-				plan.shape().nodes().failover(), Map.of(), Message.NONE);
+		Advice built = book.asIf(Answers.of(book.questionnaire(), facts), plan.shape().design(),
+				plan.shape().nodes().failover());
 		return Stream.concat(advice.warnings().stream().filter((one) -> one.effect() instanceof Effect.Block),
-				built.warnings().stream().filter((one) -> !(one.effect() instanceof Effect.Block)));
+				built.warnings().stream());
 	}
 
 	private static HostsAvailable hosts(ClusterPlan plan) {

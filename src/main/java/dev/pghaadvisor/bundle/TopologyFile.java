@@ -19,17 +19,11 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Generates topology.json, which describes the plan for the playbooks and other tools.
  */
-final class TopologyFile {
+record TopologyFile(Cluster cluster) {
 
 	private static final JsonMapper JSON = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
 	private static final int SCHEMA = 1;
-
-	private final Cluster cluster;
-
-	TopologyFile(Cluster cluster) {
-		this.cluster = cluster;
-	}
 
 	String json() {
 		return JSON.writeValueAsString(map()).replace("\r\n", "\n") + "\n";

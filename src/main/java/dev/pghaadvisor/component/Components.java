@@ -79,7 +79,7 @@ public final class Components {
 	 * values
 	 */
 	public static ClusterPlan plan(Advice advice, Inventory inventory) {
-		return ClusterPlan.of(advice, inventory, all());
+		return plan(advice, Shape.of(advice), inventory);
 	}
 
 	/** Plans a cluster of any shape, with the advice's settings. */

@@ -102,17 +102,6 @@ public record ClusterPlan(Advice advice, Shape shape, Inventory inventory, List<
 	}
 
 	/**
-	 * Plans the recommended cluster on the inventory's hosts.
-	 * @param parts all known parts
-	 * @throws IllegalArgumentException if the advice is blocked or the inventory was read
-	 * for another shape
-	 * @throws BrokenInvariantException if rule files set conflicting values
-	 */
-	public static ClusterPlan of(Advice advice, Inventory inventory, List<Part> parts) {
-		return of(advice, Shape.of(advice), inventory, parts);
-	}
-
-	/**
 	 * A plan that can be forecast and judged, but has no tuning and no ports, and might
 	 * break an invariant.
 	 */

@@ -9,7 +9,6 @@ import dev.pghaadvisor.bundle.Component;
 import dev.pghaadvisor.bundle.view.HostView;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Flow;
-import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.Phase;
 import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.shape.AddOns;
@@ -38,12 +37,9 @@ public final class Reporting extends Component {
 	private static final RuleSource SOURCE = new RuleSource("postgresql-hot-standby",
 			"PostgreSQL: hot standby and query conflicts", "https://www.postgresql.org/docs/17/hot-standby.html");
 
-	public static Host host(ClusterPlan plan) {
-		return plan.reportingHost();
-	}
-
 	public static boolean isOn(HostView host) {
-		return host.plan().shape().hasReportingReplica() && host(host.plan()).name().value().equals(host.name());
+		return host.plan().shape().hasReportingReplica()
+				&& host.plan().reportingHost().name().value().equals(host.name());
 	}
 
 	/** Names of the members that can become the leader, separated by spaces. */
@@ -51,7 +47,7 @@ public final class Reporting extends Component {
 		ClusterPlan plan = host.plan();
 		return plan.with(Role.POSTGRESQL)
 			.stream()
-			.filter((member) -> !plan.shape().hasReportingReplica() || !member.equals(host(plan)))
+			.filter((member) -> !plan.shape().hasReportingReplica() || !member.equals(plan.reportingHost()))
 			.map((member) -> member.name().value())
 			.collect(Collectors.joining(" "));
 	}
@@ -89,8 +85,9 @@ public final class Reporting extends Component {
 		boolean included = plan.shape().hasReportingReplica();
 		Effect warn = included
 				? new Effect.Suggest(
-						host(plan).equals(plan.with(Role.POSTGRESQL).get(plan.shape().nodes().databases() - 1))
-								? Message.of("reporting.last-host") : Message.of("reporting.one-host"),
+						plan.reportingHost()
+							.equals(plan.with(Role.POSTGRESQL).get(plan.shape().nodes().databases() - 1))
+									? Message.of("reporting.last-host") : Message.of("reporting.one-host"),
 						Message.of("reporting.old-data", LONGEST).then(Message.of("reporting.not-ordered")))
 				: new Effect.Suggest(Message.of("reporting.lacking"), Message.of("reporting.lacking.change"));
 		return List.of(new Finding(included ? "reports-get-a-replica" : "reports-need-a-third-host", warn, Map.of(),

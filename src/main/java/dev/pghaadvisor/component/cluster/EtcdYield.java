@@ -15,7 +15,7 @@ import dev.pghaadvisor.rules.Settings;
 /** Moves etcd leadership away from the host that runs the PostgreSQL leader. */
 public final class EtcdYield extends Component {
 
-	private static final String TIMER = "pg-ha-etcd-yield.timer";
+	private static final String UNIT = "pg-ha-etcd-yield";
 
 	public EtcdYield() {
 		super("etcdyield", Phase.OPTION);
@@ -39,10 +39,8 @@ public final class EtcdYield extends Component {
 				.map((member) -> host.urls().etcd(member.address()))
 				.collect(Collectors.joining(" "));
 			files.shellScript("/usr/local/sbin/pg-ha-etcd-yield", "script", Map.of("others", others))
-				.unit("/etc/systemd/system/pg-ha-etcd-yield.service", "service")
-				.unit("/etc/systemd/system/" + TIMER, "timer")
-				.thenRestart(TIMER)
-				.service(TIMER);
+				.timer(UNIT, "timer", "service")
+				.thenRestart(UNIT + ".timer");
 		}
 	}
 

@@ -31,7 +31,7 @@ import dev.pghaadvisor.text.Message;
  */
 public final class Tls extends Component {
 
-	private static final String TIMER = "pg-ha-certificates.timer";
+	private static final String UNIT = "pg-ha-certificates";
 
 	public Tls() {
 		// TLS is set up first, because programs need their certificates to start.
@@ -75,10 +75,8 @@ public final class Tls extends Component {
 			files
 				.shellScript("/usr/local/sbin/pg-ha-certificates", "certificates",
 						Map.of("certificates", Certificate.of(host.plan(), host.host())))
-				.unit("/etc/systemd/system/pg-ha-certificates.service", "service")
-				.unit("/etc/systemd/system/" + TIMER, "timer")
-				.thenRestart(TIMER)
-				.service(TIMER);
+				.timer(UNIT, "timer", "service")
+				.thenRestart(UNIT + ".timer");
 		}
 		if (etcd) {
 			files.shellScript(host.etcdctl(), "etcdctl");

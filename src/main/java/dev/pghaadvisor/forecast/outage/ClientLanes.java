@@ -17,7 +17,7 @@ import dev.pghaadvisor.rules.Design;
  * in {@link ClientView}. Assumes client timeouts of a few seconds. Clients without
  * timeouts hang longer.
  */
-final class ClientLanes {
+record ClientLanes(Scenario scenario, boolean full, boolean synchronous, double outage, double fenced) {
 
 	/** A duration that is longer than any chart and represents "forever". */
 	private static final double FOR_GOOD = 99_999;
@@ -56,24 +56,6 @@ final class ClientLanes {
 	/** Scenarios in which a replica fails and its readers are affected. */
 	private static final Set<Scenario> WITH_A_REPLICA = EnumSet.of(Scenario.REPLICA_POWEROFF, Scenario.REPLICA_REBUILD,
 			Scenario.ETCD_LEADER_PAUSE);
-
-	private final Scenario scenario;
-
-	private final boolean full;
-
-	private final boolean synchronous;
-
-	private final double outage;
-
-	private final double fenced;
-
-	private ClientLanes(Scenario scenario, boolean full, boolean synchronous, double outage, double fenced) {
-		this.scenario = scenario;
-		this.full = full;
-		this.synchronous = synchronous;
-		this.outage = outage;
-		this.fenced = fenced;
-	}
 
 	/**
 	 * Returns one timeline for each kind of client that the design serves.

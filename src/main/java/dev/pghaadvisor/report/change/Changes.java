@@ -138,8 +138,8 @@ public final class Changes {
 
 	private static List<ClusterChange.ChangedValue> inputs(Advisor advisor, SiteChange change) {
 		return Stream
-			.concat(Differences.between(answers(change.then()), answers(change.now())).stream(),
-					Differences.between(inventory(change.then()), inventory(change.now())).stream())
+			.concat(Difference.between(answers(change.then()), answers(change.now())).stream(),
+					Difference.between(inventory(change.then()), inventory(change.now())).stream())
 			// The router ID follows the VIP, unless it is entered.
 			.filter((one) -> !(one.what().equals("virtualRouterId")
 					&& change.differs((plan) -> plan.inventory().find(InventoryFields.VIP).map(Vip::address))))

@@ -18,7 +18,7 @@ record SettingChanges(List<Difference> all, int version) {
 			"pg_stat_statements.max", "timescaledb.max_background_workers");
 
 	static SettingChanges between(Installed then, Installed now) {
-		return new SettingChanges(Differences.between(then.settings(), now.settings()),
+		return new SettingChanges(Difference.between(then.settings(), now.settings()),
 				now.plan().shape().platform().postgresql());
 	}
 

@@ -48,13 +48,9 @@ public record FailureChart(int seconds, List<Message> names, List<Row> rows) {
 
 	/** Charts both designs for the same answers. */
 	public static FailureChart of(List<ReportView.Side> sides) {
-		return of(sides, sides.stream()
+		List<Message> names = sides.stream()
 			.map((side) -> Message.of(side.design().equals("full") ? "title.full-design" : "title.simple-design"))
-			.toList());
-	}
-
-	/** Charts the clusters with the given names. */
-	public static FailureChart of(List<ReportView.Side> sides, List<Message> names) {
+			.toList();
 		double longest = sides.stream()
 			.flatMap((side) -> side.forecasts().stream())
 			.filter((outage) -> !outage.unbounded())

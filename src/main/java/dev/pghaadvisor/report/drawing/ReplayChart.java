@@ -1,7 +1,6 @@
 package dev.pghaadvisor.report.drawing;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.IntStream;
 
 import dev.pghaadvisor.forecast.evidence.RecordedFailure;
@@ -49,7 +48,7 @@ public record ReplayChart(Replay replay) {
 
 	/** Returns whether the failed host is off, instead of unreachable or hanging. */
 	public boolean cutsPower() {
-		return RecordedFailure.valueOf(Objects.requireNonNull(this.replay.failure()).name()).cutsPower();
+		return RecordedFailure.valueOf(this.replay.failure().name()).cutsPower();
 	}
 
 }

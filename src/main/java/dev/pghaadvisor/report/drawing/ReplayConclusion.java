@@ -1,7 +1,5 @@
 package dev.pghaadvisor.report.drawing;
 
-import java.util.Objects;
-
 import dev.pghaadvisor.forecast.client.Run;
 import dev.pghaadvisor.forecast.evidence.DesignRecording;
 import dev.pghaadvisor.forecast.evidence.DesignRecording.Client;
@@ -31,7 +29,7 @@ public final class ReplayConclusion {
 	}
 
 	private static Take take(Replay replay, int side) {
-		return Replays.median(RecordedFailure.valueOf(Objects.requireNonNull(replay.failure()).name()),
+		return Replays.median(RecordedFailure.valueOf(replay.failure().name()),
 				RecordedSetup.valueOf(replay.sides().get(side).setup().name()));
 	}
 

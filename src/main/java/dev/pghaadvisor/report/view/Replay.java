@@ -12,9 +12,8 @@ import org.jspecify.annotations.Nullable;
  * write outage.
  *
  * @param seconds the length of the time axis
- * @param failure null in earlier reports, which show a power loss on the leader
  */
-public record Replay(int seconds, LocalDate recorded, List<Side> sides, @Nullable Failure failure) {
+public record Replay(int seconds, LocalDate recorded, List<Side> sides, Failure failure) {
 
 	public enum Failure implements Named {
 

@@ -315,7 +315,7 @@ public record ReportView(@Nullable String design, Message headline, Message summ
 	 * @param total the cores, RAM and disk of all machines
 	 */
 	public record Size(Message name, boolean recommended, int hosts, int services, Message outage, Message loss,
-			Message availability, List<Message> survives, Message more, @Nullable Message total) {
+			Message availability, List<Message> survives, Message more, Message total) {
 
 		public Size {
 			survives = List.copyOf(survives);

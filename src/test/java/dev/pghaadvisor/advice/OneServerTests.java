@@ -40,7 +40,7 @@ class OneServerTests {
 			.contains("rto-not-met", "rpo-not-met", "one-member-has-no-proxy");
 		assertThat(result.warnings().stream().anyMatch((one) -> one.rule().equals("one-member-has-no-read-replica")))
 			.isEqualTo(hosts.equals("one"));
-		assertThat(Forecasts.leaderFailure(result.forecasts()).unbounded()).isTrue();
+		assertThat(Forecasts.leaderFailure(Recommendations.forecasts(result)).unbounded()).isTrue();
 	}
 
 	@Test

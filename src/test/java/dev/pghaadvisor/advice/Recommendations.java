@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
+import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -122,6 +123,15 @@ public final class Recommendations {
 	/** Returns an advisor that uses only the given evidence. */
 	public static Advisor advisor(Evidence evidence) {
 		return new Advisor(RuleBook.bundled(), Measurements.of(Map.of(RECORDED, evidence)));
+	}
+
+	/** Returns the forecasts for both designs, starting with the recommended one. */
+	public static List<Forecast> forecasts(Recommendation recommendation) {
+		return recommendation.explanation()
+			.designForecasts()
+			.stream()
+			.flatMap((one) -> one.forecasts().stream())
+			.toList();
 	}
 
 	static Optional<DesignForecast> forecast(Recommendation recommendation, Design design) {

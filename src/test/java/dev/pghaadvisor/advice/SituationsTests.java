@@ -82,7 +82,7 @@ class SituationsTests {
 		Recommendation recommendation = ADVISOR.consult(situation.answers(), Map.of());
 		ClusterPlan plan = recommendation.plan();
 		if (plan == null) {
-			assertThat(recommendation.forecasts()).isEmpty();
+			assertThat(Recommendations.forecasts(recommendation)).isEmpty();
 			return;
 		}
 		List<String> texts = new ArrayList<>();

@@ -33,7 +33,7 @@ class DemoTests {
 	void theReadmeHasThePagesForecast() {
 		assertThat(Reviews.ADVISOR.ruleBook().presets()).isNotEmpty().allSatisfy((preset) -> {
 			Recommendation page = Reviews.ADVISOR.consult(preset.answers(), Map.of());
-			OutageFigures shown = OutageFigures.of(page.forecasts()
+			OutageFigures shown = OutageFigures.of(Recommendations.forecasts(page)
 				.stream()
 				.filter((forecast) -> forecast.scenario() == Scenario.LEADER_POWEROFF)
 				.findFirst()

@@ -5,6 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.cluster.patroni.StrictMode;
 import dev.pghaadvisor.forecast.Assessment;
@@ -113,8 +114,8 @@ class ReplicationModeTests {
 	@ParameterizedTest
 	@CsvSource({ "witness, 2", "s3, 0" })
 	void losingAWitnessStopsOnlyTheBackupsThatItKeeps(String backups, int designs) {
-		assertThat(
-				Reviews.ADVISOR.consult(Map.of("hosts", "two-and-witness", "backups", backups), Map.of()).forecasts())
+		assertThat(Recommendations
+			.forecasts(Reviews.ADVISOR.consult(Map.of("hosts", "two-and-witness", "backups", backups), Map.of())))
 			.filteredOn((one) -> one.how().english().contains(said("outage.witness-keeps-backups", 42)))
 			.hasSize(designs);
 	}

@@ -159,8 +159,8 @@ class SmallZipTests {
 	@Test
 	void theForecastDoesNotCountOnTheTimerThatMovesEtcdsLeader() {
 		Recommendation full = consult("criticality", "lab");
-		Forecast with = Forecasts.leaderFailure(full.forecasts());
-		Forecast without = Forecasts.leaderFailure(small(full).forecasts());
+		Forecast with = Forecasts.leaderFailure(Recommendations.forecasts(full));
+		Forecast without = Forecasts.leaderFailure(Recommendations.forecasts(small(full)));
 		assertThat(without.expected()).isGreaterThan(with.expected() + 1);
 		assertThat(without.worst()).isEqualTo(with.worst());
 	}

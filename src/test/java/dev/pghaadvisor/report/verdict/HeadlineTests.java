@@ -67,30 +67,33 @@ class HeadlineTests {
 
 	@Test
 	void theOutageIsABoundThatJudgesTheLimitAndIsTheSameEverywhere() {
-		planned().filter((one) -> !Forecasts.leaderFailure(one.forecasts()).unbounded()).forEach((one) -> {
-			ReportView view = view(one);
-			ReportView.Tile tile = tile(view, "Write outage");
-			long bound = number(tile.note().english(), "The worst case is (\\d+) s");
-			long queries = one.advice().answers().option("read-scaling").equals("none") ? 0
-					: number(one.plan().postgres().value("max_standby_streaming_delay"), "(\\d+)");
-			assertThat((double) bound).isGreaterThanOrEqualTo(Forecasts.leaderFailure(one.forecasts()).worst()
-					+ Forecasts.POOL_BACK_OFF + queries - OutageBound.of(one.plan(), one.forecasts()).commitSeconds());
-			int limit = Shortfalls.allowedOutage(one.advice().answers());
-			boolean kept = bound <= limit;
-			boolean scored = one.advice().answers().isAsked("rto");
-			assertThat(
-					tile.wish()
-						.english()
-						.startsWith((limit > 60) ? said("tile.allowed.minutes", limit / 60)
-								: said("tile.allowed.seconds", limit)))
-				.isEqualTo(one.advice().answers().isAsked("rto"));
-			assertThat(tile.kept()).isEqualTo(scored ? kept : null);
-			assertThat(rules(one).contains("rto-not-met")).isEqualTo(scored && !kept);
-			assertThat(Sentences.english(view.comparison().get(0).cells()).get(0)).endsWith("at most " + bound + " s");
-			assertThat(view.sizes()).filteredOn(ReportView.Size::recommended)
-				.singleElement()
-				.satisfies((size) -> assertThat(size.outage().english()).endsWith("at most " + bound + " s"));
-		});
+		planned().filter((one) -> !Forecasts.leaderFailure(Recommendations.forecasts(one)).unbounded())
+			.forEach((one) -> {
+				ReportView view = view(one);
+				ReportView.Tile tile = tile(view, "Write outage");
+				long bound = number(tile.note().english(), "The worst case is (\\d+) s");
+				long queries = one.advice().answers().option("read-scaling").equals("none") ? 0
+						: number(one.plan().postgres().value("max_standby_streaming_delay"), "(\\d+)");
+				assertThat((double) bound).isGreaterThanOrEqualTo(
+						Forecasts.leaderFailure(Recommendations.forecasts(one)).worst() + Forecasts.POOL_BACK_OFF
+								+ queries - OutageBound.of(one.plan(), Recommendations.forecasts(one)).commitSeconds());
+				int limit = Shortfalls.allowedOutage(one.advice().answers());
+				boolean kept = bound <= limit;
+				boolean scored = one.advice().answers().isAsked("rto");
+				assertThat(
+						tile.wish()
+							.english()
+							.startsWith((limit > 60) ? said("tile.allowed.minutes", limit / 60)
+									: said("tile.allowed.seconds", limit)))
+					.isEqualTo(one.advice().answers().isAsked("rto"));
+				assertThat(tile.kept()).isEqualTo(scored ? kept : null);
+				assertThat(rules(one).contains("rto-not-met")).isEqualTo(scored && !kept);
+				assertThat(Sentences.english(view.comparison().get(0).cells()).get(0))
+					.endsWith("at most " + bound + " s");
+				assertThat(view.sizes()).filteredOn(ReportView.Size::recommended)
+					.singleElement()
+					.satisfies((size) -> assertThat(size.outage().english()).endsWith("at most " + bound + " s"));
+			});
 	}
 
 	@Test

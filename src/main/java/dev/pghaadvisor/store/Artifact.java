@@ -2,10 +2,7 @@ package dev.pghaadvisor.store;
 
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
-import jakarta.persistence.PostLoad;
-import jakarta.persistence.PostPersist;
 import jakarta.persistence.Table;
-import jakarta.persistence.Transient;
 
 import org.springframework.data.domain.Persistable;
 
@@ -18,9 +15,6 @@ class Artifact implements Persistable<String> {
 	private String sha256;
 
 	private byte[] bytes;
-
-	@Transient
-	private boolean stored;
 
 	/** Required by JPA. */
 	protected Artifact() {
@@ -37,19 +31,14 @@ class Artifact implements Persistable<String> {
 		return this.sha256;
 	}
 
+	/** A zip never changes, so Spring Data always inserts it. */
 	@Override
 	public boolean isNew() {
-		return !this.stored;
+		return true;
 	}
 
 	byte[] bytes() {
 		return this.bytes.clone();
-	}
-
-	@PostLoad
-	@PostPersist
-	void markStored() {
-		this.stored = true;
 	}
 
 }

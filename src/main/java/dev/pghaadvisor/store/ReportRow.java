@@ -1,16 +1,19 @@
 package dev.pghaadvisor.store;
 
 import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
 
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.report.view.ReportView;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
-import jakarta.persistence.PostLoad;
-import jakarta.persistence.PostPersist;
 import jakarta.persistence.Table;
-import jakarta.persistence.Transient;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.data.domain.Persistable;
 
@@ -20,6 +23,8 @@ import org.springframework.data.domain.Persistable;
 class ReportRow implements Persistable<String> {
 
 	private static final int MAX_CHARACTERS = 1_000_000;
+
+	private static final JsonMapper JSON = JsonMapper.shared();
 
 	@Id
 	private String token = "";
@@ -55,24 +60,29 @@ class ReportRow implements Persistable<String> {
 
 	private byte @Nullable [] pages;
 
-	@Transient
-	private boolean stored;
-
 	/** Required by JPA. */
 	protected ReportRow() {
 	}
 
-	ReportRow(String token, String deletionSha256, Instant created, ReportView view, String answers,
-			@Nullable String inventory, String snapshot, @Nullable String artifactSha256) {
-		this.token = token;
-		this.deletionSha256 = deletionSha256;
+	ReportRow(Created tokens, Instant created, Recommendation shared, ReportView view, Map<String, String> entered,
+			StoredFiles pages) {
+		this.token = tokens.token();
+		this.deletionSha256 = Token.sha256(tokens.deletionToken());
 		this.created = created;
 		this.rulesVersion = view.rulesVersion();
 		this.generatorVersion = view.generatorVersion();
-		this.answers = answers;
-		this.inventory = inventory;
-		this.snapshot = snapshot;
-		this.artifactSha256 = artifactSha256;
+		this.answers = JSON.writeValueAsString(shared.settled());
+		Map<String, ?> inventory = shared.inventory();
+		this.inventory = (inventory != null) ? JSON.writeValueAsString(inventory) : null;
+		this.snapshot = JSON.writeValueAsString(view);
+		this.entered = JSON.writeValueAsString(entered);
+		this.pages = pages.zip();
+	}
+
+	void addZips(@Nullable Artifact artifact, @Nullable Artifact configs, SmallZip smallZip) {
+		this.artifactSha256 = (artifact != null) ? artifact.getId() : null;
+		this.configsSha256 = (configs != null) ? configs.getId() : null;
+		this.smallZip = StoredSmallZip.write(smallZip);
 	}
 
 	@Override
@@ -80,89 +90,47 @@ class ReportRow implements Persistable<String> {
 		return this.token;
 	}
 
+	/**
+	 * A report never changes, so Spring Data always inserts the row, also when a
+	 * rolled-back save is retried.
+	 */
 	@Override
 	public boolean isNew() {
-		return !this.stored;
+		return true;
 	}
 
 	String deletionSha256() {
 		return this.deletionSha256;
 	}
 
-	Instant created() {
-		return this.created;
-	}
-
 	boolean deleted() {
 		return this.deleted;
-	}
-
-	String rulesVersion() {
-		return this.rulesVersion;
-	}
-
-	String generatorVersion() {
-		return this.generatorVersion;
-	}
-
-	@Nullable String answers() {
-		return this.answers;
-	}
-
-	@Nullable String inventory() {
-		return this.inventory;
-	}
-
-	@Nullable String snapshot() {
-		return this.snapshot;
-	}
-
-	@Nullable String artifactSha256() {
-		return this.artifactSha256;
-	}
-
-	@Nullable String configsSha256() {
-		return this.configsSha256;
-	}
-
-	@Nullable String smallZip() {
-		return this.smallZip;
-	}
-
-	@Nullable String entered() {
-		return this.entered;
-	}
-
-	void addEntered(String json) {
-		this.entered = json;
-	}
-
-	byte @Nullable [] pages() {
-		return this.pages;
-	}
-
-	void addPages(byte[] zip) {
-		this.pages = zip;
-	}
-
-	void addSmallZip(String json, @Nullable String sha256) {
-		this.smallZip = json;
-		this.configsSha256 = sha256;
 	}
 
 	ReportRows.Key key() {
 		return new ReportRows.Key(this.token, this.artifactSha256, this.configsSha256);
 	}
 
-	/** Makes Spring Data insert the row again when a rolled-back save is retried. */
-	void markNew() {
-		this.stored = false;
+	Lookup read() {
+		if (this.deleted || this.snapshot == null || this.answers == null) {
+			return new Lookup.Deleted();
+		}
+		return new Lookup.Found(new StoredReport(this.token, this.created, this.rulesVersion, this.generatorVersion,
+				new Snapshot(JSON.readTree(this.snapshot)), strings(this.answers), inventory(this.inventory),
+				this.artifactSha256, this.configsSha256,
+				(this.smallZip != null) ? StoredSmallZip.read(this.smallZip) : SmallZip.NONE,
+				strings(Objects.requireNonNullElse(this.entered, "{}")),
+				(this.pages != null) ? new StoredFiles(this.pages) : StoredFiles.NONE));
 	}
 
-	@PostLoad
-	@PostPersist
-	void markStored() {
-		this.stored = true;
+	private static @Nullable Map<String, Object> inventory(@Nullable String json) {
+		return (json != null) ? JSON.readValue(json, new TypeReference<Map<String, Object>>() {
+		}) : null;
+	}
+
+	private static Map<String, String> strings(String json) {
+		return JSON.readValue(json, new TypeReference<Map<String, String>>() {
+		});
 	}
 
 }

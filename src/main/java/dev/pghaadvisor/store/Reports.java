@@ -5,13 +5,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.bundle.Sha256;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.report.ReportWriter;
@@ -20,8 +19,6 @@ import dev.pghaadvisor.report.view.ClusterChange;
 import dev.pghaadvisor.report.view.CoverPage;
 import dev.pghaadvisor.report.view.ReportView;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataIntegrityViolationException;
@@ -35,8 +32,6 @@ public class Reports {
 
 	/** Batch size for deleting old reports. */
 	private static final int AT_ONCE = 500;
-
-	private static final JsonMapper JSON = JsonMapper.builder().build();
 
 	private final ReportWriter writer;
 
@@ -114,7 +109,6 @@ public class Reports {
 		Recommendation shared = withAddresses ? recommendation
 				: this.writer.advisor().withExampleAddresses(recommendation);
 		ReportView view = this.writer.view(shared, cover, change);
-		Map<String, ?> inventory = shared.inventory();
 		Artifact artifact = shared.hasBundle() ? artifact(shared, change) : null;
 		// A running cluster keeps its kind of files.
 		SmallZip smallZip = (change != null) ? SmallZip.NONE : SmallZip.of(shared);
@@ -122,20 +116,17 @@ public class Reports {
 		Artifact configs = (plan != null && !plan.shape().platform().installed()) ? artifact : smallZip.offered()
 				? artifact(this.writer.advisor().withFiles(shared, BundleKind.CONFIGS), null) : null;
 		Created created = new Created(Token.random(), Token.random());
-		ReportRow row = new ReportRow(created.token(), Token.sha256(created.deletionToken()), Instant.now(this.clock),
-				view, JSON.writeValueAsString(shared.settled()),
-				(inventory != null) ? JSON.writeValueAsString(inventory) : null, JSON.writeValueAsString(view),
-				(artifact != null) ? artifact.getId() : null);
-		row.addPages(ZipContents.pack("pages", this.pages.write(view, row.created())));
-		row.addEntered(JSON.writeValueAsString(entered));
-		row.addSmallZip(StoredSmallZip.write(smallZip), (configs != null) ? configs.getId() : null);
+		Instant now = Instant.now(this.clock);
+		ReportRow row = new ReportRow(created, now, shared, view, entered,
+				StoredFiles.of("pages", this.pages.write(view, now)));
+		row.addZips(artifact, configs, smallZip);
 		store(row, Stream.concat(Stream.ofNullable(artifact), Stream.ofNullable(configs)).distinct().toList());
 		return created;
 	}
 
 	private Artifact artifact(Recommendation recommendation, @Nullable ClusterChange change) {
 		byte[] zip = this.writer.bundle(recommendation, change).zip();
-		return new Artifact(Token.sha256(zip), zip);
+		return new Artifact(Sha256.hex(zip), zip);
 	}
 
 	/** Finds the report for a token. */
@@ -143,7 +134,7 @@ public class Reports {
 		if (!Token.isValid(token)) {
 			return new Lookup.Unknown();
 		}
-		return this.rows.findById(token).map(this::lookup).orElseGet(Lookup.Unknown::new);
+		return this.rows.findById(token).map(ReportRow::read).orElseGet(Lookup.Unknown::new);
 	}
 
 	/**
@@ -162,7 +153,7 @@ public class Reports {
 		if (zip == null) {
 			return StoredFiles.NONE;
 		}
-		if (!Token.sha256(zip).equals(sha256)) {
+		if (!Sha256.hex(zip).equals(sha256)) {
 			throw new IllegalStateException("The stored zip " + sha256 + " is damaged");
 		}
 		return new StoredFiles(zip);
@@ -219,22 +210,19 @@ public class Reports {
 	 */
 	private void store(ReportRow row, List<Artifact> zips) {
 		withRetries(() -> {
-			row.markNew();
-			return this.transaction.execute((status) -> {
-				for (Artifact artifact : zips) {
-					if (!this.artifacts.isStored(artifact.getId())) {
-						this.artifacts.save(new Artifact(artifact.getId(), artifact.bytes()));
-					}
+			for (Artifact artifact : zips) {
+				if (!this.artifacts.isStored(artifact.getId())) {
+					this.artifacts.save(artifact);
 				}
-				return this.rows.save(row);
-			});
+			}
+			return this.rows.save(row);
 		});
 	}
 
-	private static <T> T withRetries(Supplier<T> transaction) {
+	private <T> T withRetries(Supplier<T> work) {
 		for (int attempt = 1;; attempt++) {
 			try {
-				return transaction.get();
+				return this.transaction.execute((status) -> work.get());
 			}
 			catch (DataIntegrityViolationException | ConcurrencyFailureException ex) {
 				if (attempt == MAX_ATTEMPTS) {
@@ -249,35 +237,11 @@ public class Reports {
 	 * already deleted.
 	 */
 	private boolean remove(ReportRows.Key key) {
-		return withRetries(() -> this.transaction.execute((status) -> {
+		return withRetries(() -> {
 			key.zips().forEach(this.artifacts::lock);
 			boolean erased = this.rows.erase(key.token()) > 0;
 			key.zips().forEach(this.artifacts::deleteUnlessShared);
 			return erased;
-		}));
-	}
-
-	private Lookup lookup(ReportRow row) {
-		String snapshot = row.snapshot();
-		String answers = row.answers();
-		if (row.deleted() || snapshot == null || answers == null) {
-			return new Lookup.Deleted();
-		}
-		return new Lookup.Found(new StoredReport(row.getId(), row.created(), row.rulesVersion(), row.generatorVersion(),
-				new Snapshot(JSON.readTree(snapshot)), strings(answers), inventory(row.inventory()),
-				row.artifactSha256(), row.configsSha256(),
-				(row.smallZip() != null) ? StoredSmallZip.read(row.smallZip()) : SmallZip.NONE,
-				strings(Objects.requireNonNullElse(row.entered(), "{}")),
-				Optional.ofNullable(row.pages()).map(StoredFiles::new).orElse(StoredFiles.NONE)));
-	}
-
-	private static @Nullable Map<String, Object> inventory(@Nullable String json) {
-		return (json != null) ? JSON.readValue(json, new TypeReference<Map<String, Object>>() {
-		}) : null;
-	}
-
-	private static Map<String, String> strings(String json) {
-		return JSON.readValue(json, new TypeReference<Map<String, String>>() {
 		});
 	}
 

@@ -33,13 +33,9 @@ final class Token {
 		return VALID.matcher(token).matches();
 	}
 
-	/** SHA-256 in hex, for zip checksums and for storing deletion tokens. */
-	static String sha256(byte[] bytes) {
-		return Sha256.hex(bytes);
-	}
-
+	/** SHA-256 in hex, for storing deletion tokens. */
 	static String sha256(String token) {
-		return sha256(token.getBytes(StandardCharsets.UTF_8));
+		return Sha256.hex(token.getBytes(StandardCharsets.UTF_8));
 	}
 
 	/** Returns whether the token matches the hash, using a constant-time comparison. */

@@ -11,6 +11,7 @@ import java.util.Map;
 
 import javax.sql.DataSource;
 
+import dev.pghaadvisor.bundle.Sha256;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.TimeLimited;
 import org.flywaydb.core.Flyway;
@@ -73,7 +74,7 @@ class H2ToPostgresMigrationIT {
 		for (int number = 0; number < REPORTS; number++) {
 			this.reports.forget(token(number));
 		}
-		assertThat(this.artifacts.existsById(Token.sha256(ZIP))).isFalse();
+		assertThat(this.artifacts.existsById(Sha256.hex(ZIP))).isFalse();
 	}
 
 	@Test
@@ -90,14 +91,14 @@ class H2ToPostgresMigrationIT {
 				PreparedStatement report = h2.prepareStatement(
 						"insert into report (token, deletion_sha256, created, deleted, rules_version, generator_version, answers, "
 								+ "inventory, snapshot, artifact_sha256, pages) values (?, 'none', now(), false, 'aaaa', '0.1.0', '{}', null, ?, ?, ?)")) {
-			artifact.setString(1, Token.sha256(ZIP));
+			artifact.setString(1, Sha256.hex(ZIP));
 			artifact.setBytes(2, ZIP);
 			artifact.executeUpdate();
 			for (int number = 0; number < REPORTS; number++) {
 				report.setString(1, token(number));
 				report.setString(2, snapshot);
-				report.setString(3, Token.sha256(ZIP));
-				report.setBytes(4, ZipContents.pack("pages", Map.of("de/report.html", "Bericht")));
+				report.setString(3, Sha256.hex(ZIP));
+				report.setBytes(4, StoredFiles.of("pages", Map.of("de/report.html", "Bericht")).zip());
 				report.executeUpdate();
 			}
 		}

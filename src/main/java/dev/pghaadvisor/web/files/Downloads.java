@@ -31,22 +31,12 @@ import org.springframework.web.server.ResponseStatusException;
 @Component
 public class Downloads {
 
+	public static final MediaType ZIP = new MediaType("application", "zip");
+
 	private final ReportWriter writer;
 
 	Downloads(ReportWriter writer) {
 		this.writer = writer;
-	}
-
-	public static BundleKind kindAskedFor(HttpServletRequest request) {
-		return FilesParameter.of(request);
-	}
-
-	public static boolean asksForDemo(HttpServletRequest request) {
-		return FilesParameter.of(request) == BundleKind.DEMO;
-	}
-
-	public static boolean asksForSmallZip(HttpServletRequest request) {
-		return FilesParameter.of(request) == BundleKind.CONFIGS;
 	}
 
 	/** The zips of a recommendation, starting with the one that suits it best. */
@@ -89,11 +79,14 @@ public class Downloads {
 	}
 
 	public static ResponseEntity<byte[]> zip(Bundle bundle) {
+		return attachment(bundle.name() + ".zip", ZIP).body(bundle.zip());
+	}
+
+	/** Starts a response that the browser saves as a file. */
+	public static ResponseEntity.BodyBuilder attachment(String name, MediaType type) {
 		return ResponseEntity.ok()
-			.contentType(new MediaType("application", "zip"))
-			.header(HttpHeaders.CONTENT_DISPOSITION,
-					ContentDisposition.attachment().filename(bundle.name() + ".zip").build().toString())
-			.body(bundle.zip());
+			.contentType(type)
+			.header(HttpHeaders.CONTENT_DISPOSITION, ContentDisposition.attachment().filename(name).build().toString());
 	}
 
 	public SortedMap<String, byte[]> files(Recommendation recommendation) {

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.web.files;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -127,11 +126,6 @@ record FileTree(List<Group> groups) {
 					.stream()
 					.filter((other) -> !other.equals(path) && !host(other).isEmpty() && name(other).equals(name(path)))
 					.toList();
-	}
-
-	/** Returns whether two files are identical. */
-	static boolean same(SortedMap<String, byte[]> files, String one, String other) {
-		return Arrays.equals(files.get(one), files.get(other));
 	}
 
 }

@@ -83,13 +83,9 @@ class FilesController {
 		model.addAttribute("back", back);
 		model.addAttribute("next", GivenAnswers.link("/advice/hosts", all));
 		BundleKind kind = FilesParameter.of(request);
-		Map<String, String> ofFile = new LinkedHashMap<>(all);
-		if (kind == BundleKind.CONFIGS) {
-			ofFile.put(FilesParameter.NAME, kind.id());
-		}
 		String page = FilesPage.show(this.downloads.files(this.downloads.inZip(recommendation, kind)), path,
 				query.getFirst(FilesPage.BESIDE),
-				new FileLinks("/advice/files/", "/advice/raw/", GivenAnswers.link("", ofFile)), model);
+				new FileLinks("/advice/files/", "/advice/raw/", FilesPage.query(all, kind)), model);
 		FilesPage.addDraft(draft, all, kind, model);
 		return page;
 	}

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.web.files;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ public final class FilesPage {
 		}
 		List<Elsewhere> elsewhere = FileTree.elsewhere(files, shown)
 			.stream()
-			.map((other) -> new Elsewhere(FileTree.host(other), other, FileTree.same(files, shown, other)))
+			.map((other) -> new Elsewhere(FileTree.host(other), other, Arrays.equals(bytes, files.get(other))))
 			.toList();
 		String text = text(bytes);
 		String other = elsewhere.stream()
@@ -110,11 +111,15 @@ public final class FilesPage {
 	}
 
 	public static String link(Map<String, String> answers, BundleKind kind) {
+		return ROUTE + query(answers, kind);
+	}
+
+	static String query(Map<String, String> answers, BundleKind kind) {
 		Map<String, String> parameters = new LinkedHashMap<>(answers);
 		if (kind == BundleKind.CONFIGS) {
 			parameters.put(FilesParameter.NAME, kind.id());
 		}
-		return GivenAnswers.link(ROUTE, parameters);
+		return GivenAnswers.link("", parameters);
 	}
 
 	private static String text(byte[] bytes) {

@@ -86,7 +86,7 @@ class LanguageConfiguration implements WebMvcConfigurer {
 					LanguageController.links(request, language, page.getModel().containsKey("resendTo")));
 			Language.chosenNow(request)
 				.ifPresent((chosen) -> response.addHeader(HttpHeaders.SET_COOKIE,
-						LanguageController.cookie(chosen, this.properties)));
+						this.properties.cookie(Language.COOKIE, chosen.id(), "/")));
 		}
 
 	}

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.web.language;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -12,7 +11,6 @@ import jakarta.servlet.http.HttpServletRequest;
 
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.ResponseCookie;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -73,20 +71,8 @@ class LanguageController {
 		Language language = Language.of(id).orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
 		return ResponseEntity.status(HttpStatus.SEE_OTHER)
 			.header(HttpHeaders.LOCATION, PATH.matcher(back).matches() ? back : "/")
-			.header(HttpHeaders.SET_COOKIE, cookie(language, this.properties))
+			.header(HttpHeaders.SET_COOKIE, this.properties.cookie(Language.COOKIE, language.id(), "/"))
 			.build();
-	}
-
-	/** Builds a cookie that stores the chosen language for a year. */
-	static String cookie(Language language, WebProperties properties) {
-		return ResponseCookie.from(Language.COOKIE, language.id())
-			.path("/")
-			.httpOnly(true)
-			.sameSite("Lax")
-			.secure(properties.secure())
-			.maxAge(Duration.ofDays(365))
-			.build()
-			.toString();
 	}
 
 }

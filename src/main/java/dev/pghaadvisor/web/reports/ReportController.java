@@ -29,7 +29,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -156,18 +155,19 @@ class ReportController {
 		if (files.isEmpty()) {
 			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
 		}
-		return download(files.zip(), new MediaType("application", "zip"), files.fileName());
+		return Downloads.attachment(files.fileName(), Downloads.ZIP).body(files.zip());
 	}
 
 	@GetMapping("/r/{token}/report.html")
 	ResponseEntity<byte[]> document(@PathVariable String token, Locale language) {
 		String page = this.pages.document(FoundReport.of(this.reports.find(token)), language);
-		return download(page.getBytes(StandardCharsets.UTF_8), MediaType.TEXT_HTML, "report.html");
+		return Downloads.attachment("report.html", MediaType.TEXT_HTML).body(page.getBytes(StandardCharsets.UTF_8));
 	}
 
 	@GetMapping("/r/{token}/files/{*path}")
 	ResponseEntity<byte[]> file(@PathVariable String token, @PathVariable String path) {
-		return Downloads.text(files(token).byPath(), path);
+		StoredReport report = FoundReport.of(this.reports.find(token));
+		return Downloads.text(this.reports.files(report).byPath(), path);
 	}
 
 	/** Shows a file alongside the reasons for its settings. */
@@ -182,17 +182,6 @@ class ReportController {
 		addWaysOut(stored, deletion != null, model);
 		return FilesPage.show(this.reports.files(stored).byPath(), path, beside,
 				new FileLinks(report + "/read/", report + "/files/", ""), model);
-	}
-
-	private StoredFiles files(String token) {
-		return this.reports.files(FoundReport.of(this.reports.find(token)));
-	}
-
-	private static ResponseEntity<byte[]> download(byte[] bytes, MediaType type, String name) {
-		return ResponseEntity.ok()
-			.contentType(type)
-			.header(HttpHeaders.CONTENT_DISPOSITION, ContentDisposition.attachment().filename(name).build().toString())
-			.body(bytes);
 	}
 
 }

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.web.server;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.regex.Pattern;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.http.ResponseCookie;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
@@ -49,6 +51,21 @@ public record WebProperties(@Nullable URI publicUrl, @DefaultValue Limits limits
 	/** Returns whether browsers reach this instance over TLS. */
 	public boolean secure() {
 		return this.publicUrl != null && "https".equals(this.publicUrl.getScheme());
+	}
+
+	/**
+	 * Builds a cookie that lasts a year. SameSite=Lax lets the owner delete a report
+	 * after following its shared link. Forms on other sites still can't delete it.
+	 */
+	public String cookie(String name, String value, String path) {
+		return ResponseCookie.from(name, value)
+			.path(path)
+			.httpOnly(true)
+			.sameSite("Lax")
+			.secure(secure())
+			.maxAge(Duration.ofDays(365))
+			.build()
+			.toString();
 	}
 
 	/**

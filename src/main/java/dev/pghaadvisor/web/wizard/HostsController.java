@@ -10,6 +10,7 @@ import dev.pghaadvisor.web.files.FileLinks;
 import dev.pghaadvisor.web.files.FilesPage;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
+import dev.pghaadvisor.web.server.FilesParameter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
@@ -90,10 +91,10 @@ class HostsController {
 			HttpServletResponse response) {
 		Draft draft = this.drafts.ofForm(form);
 		// The demo has its own addresses, so the form can be incomplete.
-		boolean demo = Downloads.asksForDemo(request) && draft.given().replaced().isEmpty();
+		boolean demo = FilesParameter.of(request) == BundleKind.DEMO && draft.given().replaced().isEmpty();
 		// Without a script, the small zip's button is still there after a server is
 		// marked.
-		boolean refused = Downloads.asksForSmallZip(request)
+		boolean refused = FilesParameter.of(request) == BundleKind.CONFIGS
 				&& !SmallZip.of(draft.recommendation()).refusal().equals(Message.NONE);
 		return (demo || hasFiles(draft) && !refused) ? this.downloads.zip(draft.recommendation(), request)
 				: this.page.refuse(draft, model, response);
@@ -106,7 +107,7 @@ class HostsController {
 		if (!hasFiles(draft)) {
 			return this.page.refuse(draft, model, response);
 		}
-		return Downloads.text(files(draft, Downloads.kindAskedFor(request)), path,
+		return Downloads.text(files(draft, FilesParameter.of(request)), path,
 				form.containsKey("download") ? ContentDisposition.attachment() : ContentDisposition.inline());
 	}
 
@@ -118,7 +119,7 @@ class HostsController {
 		if (!hasFiles(draft)) {
 			return this.page.refuse(draft, model, response);
 		}
-		BundleKind kind = Downloads.kindAskedFor(request);
+		BundleKind kind = FilesParameter.of(request);
 		// A button comes after the field with the path that the page shows.
 		String path = CollectionUtils.lastElement(form.get("path"));
 		if (draft.fitsInLink() && path == null) {

@@ -3,7 +3,7 @@
  * page.
  */
 @ApplicationModule(allowedDependencies = { "text", "review", "questionnaire", "rules", "plan", "request", "forecast",
-		"advice", "report", "web.hosts", "web.input", "web.files" })
+		"advice", "report", "web.server", "web.hosts", "web.input", "web.files" })
 @NullMarked
 package dev.pghaadvisor.web.wizard;
 

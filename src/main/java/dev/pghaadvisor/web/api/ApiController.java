@@ -23,6 +23,7 @@ import dev.pghaadvisor.request.Continuation;
 import dev.pghaadvisor.store.Created;
 import dev.pghaadvisor.store.Reports;
 import dev.pghaadvisor.store.StoredReport;
+import dev.pghaadvisor.web.files.Downloads;
 import dev.pghaadvisor.web.reports.FoundReport;
 import dev.pghaadvisor.web.server.FilesParameter;
 import dev.pghaadvisor.web.server.WebProperties;
@@ -41,7 +42,6 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import org.springframework.http.CacheControl;
-import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -66,8 +66,6 @@ class ApiController {
 
 	/** Response header for notices, used when the response body is a zip file. */
 	private static final String NOTICE = "Advisor-Notice";
-
-	private static final MediaType ZIP = new MediaType("application", "zip");
 
 	private final Advisor advisor;
 
@@ -113,19 +111,16 @@ class ApiController {
 	ResponseEntity<byte[]> bundle(HttpServletRequest request) throws IOException {
 		BundleKind files = FilesParameter.find(request)
 			.orElseThrow(
-					() -> new BadRequestException(FilesParameter.INVALID.message(), List.of(FilesParameter.INVALID)));
+					() -> ApiRefusal.badRequest(FilesParameter.INVALID.message(), List.of(FilesParameter.INVALID)));
 		Advised asked = advise(request);
 		Advised advised = asked.withFiles(this.advisor,
 				(request.getParameter(FilesParameter.NAME) != null) ? files : asked.files());
 		Recommendation recommendation = advised.recommendation();
 		if (!recommendation.hasBundle()) {
-			throw new NoBundleException(recommendation);
+			throw ApiRefusal.noBundle(recommendation);
 		}
 		Bundle bundle = this.writer.download(recommendation, advised.files());
-		return ResponseEntity.ok()
-			.contentType(ZIP)
-			.header(HttpHeaders.CONTENT_DISPOSITION,
-					ContentDisposition.attachment().filename(bundle.name() + ".zip").build().toString())
+		return Downloads.attachment(bundle.name() + ".zip", Downloads.ZIP)
 			.header(NOTICE, advised.notices().toArray(String[]::new))
 			.body(bundle.zip());
 	}
@@ -159,7 +154,7 @@ class ApiController {
 		Recommendation recommendation = Advised.of(this.advisor, request)
 			.withFiles(this.advisor, files)
 			.recommendation();
-		return Optional.ofNullable(recommendation.plan()).orElseThrow(() -> new NoBundleException(recommendation));
+		return Optional.ofNullable(recommendation.plan()).orElseThrow(() -> ApiRefusal.noBundle(recommendation));
 	}
 
 	@GetMapping("/reports/{token}")

@@ -10,12 +10,12 @@ import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.review.paste.UnreadableInputException;
 import dev.pghaadvisor.store.StoreFullException;
-import dev.pghaadvisor.web.server.RequestId;
+import dev.pghaadvisor.web.server.ErrorPages;
 import dev.pghaadvisor.web.server.StatusMessages;
+import jakarta.servlet.http.HttpServletResponse;
 
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -33,30 +33,21 @@ class ApiProblems {
 
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> answers(InvalidAnswersException ex) {
-		List<InputError> errors = ex.errors()
-			.stream()
-			.map((error) -> error.at("answers." + Printable.of(error.field())))
-			.toList();
-		return problem(HttpStatus.BAD_REQUEST, "Some answers aren't valid options.", errors);
+		return problem(HttpStatus.BAD_REQUEST, "Some answers aren't valid options.", within("answers.", ex.errors()));
 	}
 
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> inventory(InvalidInventoryException ex) {
-		List<InputError> errors = ex.errors()
-			.stream()
-			.map((error) -> error.at("inventory." + Printable.of(error.field())))
-			.toList();
-		return problem(HttpStatus.BAD_REQUEST, "The inventory has errors.", errors);
+		return problem(HttpStatus.BAD_REQUEST, "The inventory has errors.", within("inventory.", ex.errors()));
+	}
+
+	private static List<InputError> within(String part, List<InputError> errors) {
+		return errors.stream().map((error) -> error.at(part + Printable.of(error.field()))).toList();
 	}
 
 	@ExceptionHandler
-	ResponseEntity<ProblemDetail> badRequest(BadRequestException ex) {
-		return problem(HttpStatus.BAD_REQUEST, String.valueOf(ex.getMessage()), ex.errors());
-	}
-
-	@ExceptionHandler
-	ResponseEntity<ProblemDetail> tooLarge(BodyTooLargeException ex) {
-		return problem(HttpStatus.CONTENT_TOO_LARGE, String.valueOf(ex.getMessage()), List.of());
+	ResponseEntity<ProblemDetail> refused(ApiRefusal ex) {
+		return problem(ex.status(), String.valueOf(ex.getMessage()), ex.errors());
 	}
 
 	@ExceptionHandler
@@ -66,32 +57,24 @@ class ApiProblems {
 	}
 
 	@ExceptionHandler
-	ResponseEntity<ProblemDetail> noBundle(NoBundleException ex) {
-		return problem(HttpStatus.UNPROCESSABLE_CONTENT, String.valueOf(ex.getMessage()), ex.errors());
-	}
-
-	@ExceptionHandler
 	ResponseEntity<ProblemDetail> noSmallZip(SmallZip.RefusedException ex) {
 		return problem(HttpStatus.UNPROCESSABLE_CONTENT, String.valueOf(ex.getMessage()), List.of());
 	}
 
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> full(StoreFullException ex) {
-		return status(new ResponseStatusException(HttpStatus.INSUFFICIENT_STORAGE));
+		HttpStatus status = HttpStatus.INSUFFICIENT_STORAGE;
+		return problem(status, StatusMessages.of(status), List.of());
 	}
 
 	@ExceptionHandler
-	ResponseEntity<ProblemDetail> status(ResponseStatusException ex) {
+	ResponseEntity<ProblemDetail> status(ResponseStatusException ex, HttpServletResponse response) {
 		HttpStatus status = HttpStatus.valueOf(ex.getStatusCode().value());
 		if (status != HttpStatus.UNAUTHORIZED) {
 			return problem(status, StatusMessages.of(status), List.of());
 		}
-		ResponseEntity<ProblemDetail> problem = problem(status, "Send the report's deletion token as a bearer token.",
-				List.of());
-		return ResponseEntity.status(status)
-			.headers(problem.getHeaders())
-			.header(HttpHeaders.WWW_AUTHENTICATE, "Bearer")
-			.body(problem.getBody());
+		response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
+		return problem(status, "Send the report's deletion token as a bearer token.", List.of());
 	}
 
 	private static ResponseEntity<ProblemDetail> problem(HttpStatus status, String detail, List<InputError> errors) {
@@ -99,9 +82,7 @@ class ApiProblems {
 		if (RequestContextHolder.currentRequestAttributes() instanceof ServletRequestAttributes current) {
 			problem.setInstance(URI.create(current.getRequest().getRequestURI()));
 		}
-		problem.setProperty("errors", errors);
-		problem.setProperty("requestId", RequestId.current());
-		return ResponseEntity.status(status).contentType(MediaType.APPLICATION_PROBLEM_JSON).body(problem);
+		return ErrorPages.response(problem, errors);
 	}
 
 }

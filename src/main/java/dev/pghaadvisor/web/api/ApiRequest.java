@@ -62,9 +62,8 @@ final class ApiRequest {
 
 	/**
 	 * Reads a request's body.
-	 * @throws BodyTooLargeException if the body is longer than {@link #MAX_BYTES}
-	 * @throws BadRequestException if the body is malformed or doesn't match the
-	 * documented format
+	 * @throws ApiRefusal if the body is longer than {@link #MAX_BYTES}, is malformed or
+	 * doesn't match the documented format
 	 * @throws IOException if the connection fails
 	 */
 	static ClusterRequest read(HttpServletRequest request) throws IOException {
@@ -74,11 +73,11 @@ final class ApiRequest {
 	}
 
 	/**
-	 * @throws BadRequestException if the URL's version doesn't exist
+	 * @throws ApiRefusal if the URL's version doesn't exist
 	 */
 	static void checkVersion(HttpServletRequest request) {
 		if (!RequestVersion.isValid(request.getParameter(RequestVersion.KEY))) {
-			throw new BadRequestException("The URL has an unknown version.", List.of(RequestVersion.UNKNOWN));
+			throw ApiRefusal.badRequest("The URL has an unknown version.", List.of(RequestVersion.UNKNOWN));
 		}
 	}
 
@@ -96,7 +95,7 @@ final class ApiRequest {
 		JsonNode root = isYaml(request) ? yamlTree(bytes) : tree(bytes);
 		List<String> sides = List.of("old", "new");
 		if (root.size() != sides.size() || !sides.stream().allMatch(root::has)) {
-			throw new BadRequestException("The request doesn't match the documented format.",
+			throw ApiRefusal.badRequest("The request doesn't match the documented format.",
 					List.of(new InputError("", "Exactly these two fields are required", sides)));
 		}
 		return sides.stream()
@@ -110,7 +109,7 @@ final class ApiRequest {
 		YamlReader yaml = new YamlReader();
 		JsonNode root = yaml.read("body", FileText.of(bytes));
 		yaml.firstProblem().ifPresent((problem) -> {
-			throw new BadRequestException("The request doesn't match the documented format.",
+			throw ApiRefusal.badRequest("The request doesn't match the documented format.",
 					List.of(InputError.among("", Printable.seen(problem), List.of("old", "new"))));
 		});
 		return root;
@@ -120,7 +119,7 @@ final class ApiRequest {
 		try (InputStream body = request.getInputStream()) {
 			byte[] bytes = body.readNBytes(MAX_BYTES + 1);
 			if (bytes.length > MAX_BYTES) {
-				throw new BodyTooLargeException();
+				throw ApiRefusal.tooLarge(MAX_BYTES);
 			}
 			return bytes;
 		}
@@ -131,7 +130,7 @@ final class ApiRequest {
 			return AnswersYaml.read(AnswersYaml.NAME, bytes, pointer).request();
 		}
 		catch (IllegalArgumentException ex) {
-			throw new BadRequestException("The body isn't a valid answers.yaml.",
+			throw ApiRefusal.badRequest("The body isn't a valid answers.yaml.",
 					List.of(new InputError("", String.valueOf(ex.getMessage()), FIELDS)));
 		}
 	}
@@ -141,7 +140,7 @@ final class ApiRequest {
 			return JSON.readTree(bytes);
 		}
 		catch (JacksonException ex) {
-			throw new BadRequestException("The body isn't valid JSON: " + where(ex), List.of(new InputError("",
+			throw ApiRefusal.badRequest("The body isn't valid JSON: " + where(ex), List.of(new InputError("",
 					"The JSON is invalid, repeats a key, or is too long or too deeply nested", FIELDS)));
 		}
 	}
@@ -150,7 +149,7 @@ final class ApiRequest {
 		List<InputError> errors = new ArrayList<>();
 		if (!root.isObject()) {
 			errors.add(new InputError("", "A JSON object is required", FIELDS));
-			throw new BadRequestException("The body must be a JSON object.", errors);
+			throw ApiRefusal.badRequest("The body must be a JSON object.", errors);
 		}
 		root.propertyNames()
 			.stream()
@@ -170,7 +169,7 @@ final class ApiRequest {
 		Map<String, String> answers = answers(root.path("answers"), errors);
 		Map<String, Object> inventory = inventory(root.path("inventory"), errors);
 		if (!errors.isEmpty()) {
-			throw new BadRequestException("The request doesn't match the documented format.",
+			throw ApiRefusal.badRequest("The request doesn't match the documented format.",
 					errors.stream().limit(MAX_ERRORS).toList());
 		}
 		return new ClusterRequest(answers, inventory, root.path(RULES_VERSION).stringValue(null), files.orElseThrow());

@@ -71,13 +71,13 @@ class ReviewApiController {
 			root = JsonMapper.shared().readTree(bytes);
 		}
 		catch (JacksonException ex) {
-			throw new BadRequestException("The body isn't valid JSON. " + FORMAT, List.of());
+			throw ApiRefusal.badRequest("The body isn't valid JSON. " + FORMAT, List.of());
 		}
 		if (!root.path("files").isArray()
 				|| !root.path("files").valueStream().allMatch((file) -> file.path("text").isString())
 				|| !Set.of("files", "versions").containsAll(root.propertyNames())
 				|| (root.hasNonNull("versions") && !root.path("versions").isObject())) {
-			throw new BadRequestException("The request doesn't match the documented format. " + FORMAT, List.of());
+			throw ApiRefusal.badRequest("The request doesn't match the documented format. " + FORMAT, List.of());
 		}
 		return root;
 	}

@@ -104,9 +104,14 @@ public class ErrorPages extends AbstractErrorController {
 		if (request.getAttribute(RequestDispatcher.ERROR_REQUEST_URI) instanceof String path) {
 			problem.setInstance(UriComponentsBuilder.fromPath(path).build(true).toUri());
 		}
-		problem.setProperty("errors", errors(request));
+		return response(problem, errors(request));
+	}
+
+	/** Completes a problem with its invalid fields and the request's id. */
+	public static ResponseEntity<ProblemDetail> response(ProblemDetail problem, List<?> errors) {
+		problem.setProperty("errors", errors);
 		problem.setProperty("requestId", RequestId.current());
-		return ResponseEntity.status(status).contentType(MediaType.APPLICATION_PROBLEM_JSON).body(problem);
+		return ResponseEntity.status(problem.getStatus()).contentType(MediaType.APPLICATION_PROBLEM_JSON).body(problem);
 	}
 
 	/** Returns 404 for a direct request, since there is no error to show. */

@@ -185,7 +185,10 @@ class ApiTests {
 		String path = "/api/v1/reports/" + answer.path("token").asString();
 		assertThat(this.mvc.delete().uri(path)).hasStatus(401)
 			.hasContentType(MediaType.APPLICATION_PROBLEM_JSON)
-			.hasHeader(HttpHeaders.WWW_AUTHENTICATE, "Bearer");
+			.hasHeader(HttpHeaders.WWW_AUTHENTICATE, "Bearer")
+			.bodyJson()
+			.extractingPath("$.instance")
+			.isEqualTo(path);
 		assertThat(this.mvc.delete().uri(path).header(HttpHeaders.AUTHORIZATION, "Bearer wrong")).hasStatus(403)
 			.bodyJson()
 			.extractingPath("$.detail")

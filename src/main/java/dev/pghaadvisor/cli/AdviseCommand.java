@@ -16,7 +16,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Prints the recommendation. */
 @Command(name = "advise", description = "Prints the recommendation for an answers.yaml.")
@@ -41,10 +40,7 @@ final class AdviseCommand implements Runnable {
 		Advisor advisor = this.rules.advisor();
 		Advised advised = new Input(this.file).advise(advisor);
 		if (this.format == Format.JSON) {
-			command.getOut()
-				.println(JsonMapper.shared()
-					.writerWithDefaultPrettyPrinter()
-					.writeValueAsString(AdviceDocument.of(advised)));
+			command.getOut().println(Commands.json(AdviceDocument.of(advised)));
 			return;
 		}
 		command.getOut().print(new ReportWriter(advisor).text(advised.recommendation()));

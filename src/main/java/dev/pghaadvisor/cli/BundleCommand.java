@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.Optional;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.BundleKind;
@@ -71,9 +70,6 @@ final class BundleCommand implements Runnable {
 			write(new Input((this.file != null) ? this.file : Objects.requireNonNull(place).resolve(AnswersYaml.NAME)),
 					// A demo must not replace the current folder's bundle.
 					(this.files == BundleKind.DEMO) ? this.output : place);
-		}
-		catch (SmallZip.RefusedException ex) {
-			throw Refusal.notWritten(String.valueOf(ex.getMessage()));
 		}
 		catch (IOException ex) {
 			throw Refusal.notWritten("Can't write " + Objects.toString(place, "the zip") + ": " + Refusal.cause(ex));

@@ -82,13 +82,13 @@ final class BundleOutput {
 
 	private void update() throws IOException {
 		for (BundleFile file : this.bundle.files().values()) {
-			if (GitFiles.isAt(file.path())
-					&& Files.isRegularFile(this.folder.resolve(file.path()), LinkOption.NOFOLLOW_LINKS)) {
-				Files.writeString(this.folder.resolve(file.path()), GitFiles.missingFrom(text(file.path()), file),
-						StandardOpenOption.APPEND);
+			Path path = this.folder.resolve(file.path());
+			if (GitFiles.isAt(file.path()) && Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+				String own = new String(Files.readAllBytes(path), StandardCharsets.UTF_8);
+				Files.writeString(path, GitFiles.missingFrom(own, file), StandardOpenOption.APPEND);
 			}
 			else if (!file.path().equals(Checksums.NAME) && !isCurrent(file)) {
-				replace(this.folder.resolve(file.path()), file.bytes(), file.isRunnable());
+				replace(path, file.bytes(), file.isRunnable());
 			}
 		}
 		for (String path : this.shipped.keySet()) {
@@ -108,11 +108,6 @@ final class BundleOutput {
 		Path path = this.folder.resolve(name);
 		return Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
 				&& Sha256.hex(Files.readAllBytes(path)).equals(this.shipped.get(name));
-	}
-
-	private String text(String name) throws IOException {
-		Path path = this.folder.resolve(name);
-		return Files.isRegularFile(path) ? new String(Files.readAllBytes(path), StandardCharsets.UTF_8) : "";
 	}
 
 	/** A half-written file would look like an edit to the next run. */

@@ -3,11 +3,14 @@ package dev.pghaadvisor.cli;
 import java.io.PrintWriter;
 import java.util.List;
 
+import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.report.GeneratorVersion;
+import dev.pghaadvisor.review.paste.UnreadableInputException;
 import dev.pghaadvisor.text.Release;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The command line. */
 @Command(name = "java -jar pg-ha-advisor.jar", mixinStandardHelpOptions = true, scope = ScopeType.INHERIT,
@@ -43,9 +46,12 @@ public final class Commands {
 				.setExpandAtFiles(false)
 				.setCaseInsensitiveEnumValuesAllowed(true)
 				.setExecutionExceptionHandler((ex, command, parsed) -> {
-					if (!(ex instanceof Refusal refusal)) {
-						throw ex;
-					}
+					Refusal refusal = switch (ex) {
+						case Refusal own -> own;
+						case SmallZip.RefusedException _ -> Refusal.notWritten(String.valueOf(ex.getMessage()));
+						case UnreadableInputException _ -> Refusal.badInput(String.valueOf(ex.getMessage()));
+						default -> throw ex;
+					};
 					err.println(refusal.getMessage());
 					return refusal.exitCode();
 				})
@@ -55,6 +61,11 @@ public final class Commands {
 			out.flush();
 			err.flush();
 		}
+	}
+
+	/** What a command prints for {@code --format json}. */
+	static String json(Object document) {
+		return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(document);
 	}
 
 	static final class Version implements CommandLine.IVersionProvider {

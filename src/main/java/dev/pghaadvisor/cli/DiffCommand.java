@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.report.change.Changes;
 import dev.pghaadvisor.report.change.Installed;
@@ -22,7 +21,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Prints what a change does to a running cluster. */
 @Command(name = "diff", description = "Prints what new answers do to the cluster that was built from the old ones.")
@@ -48,20 +46,13 @@ final class DiffCommand implements Callable<Integer> {
 	public Integer call() {
 		Advisor advisor = this.rules.advisor();
 		Advised before = new Input(this.old).advise(advisor);
-		ClusterChange change;
-		try {
-			ClusterPlan running = Input.plan(before.withFiles(advisor, before.files()));
-			change = Changes.between(advisor, Installed.of(running),
-					Input.plan(new Input(this.wanted).advise(advisor, running).withFiles(advisor, before.files())));
-		}
-		catch (SmallZip.RefusedException ex) {
-			throw Refusal.notWritten(String.valueOf(ex.getMessage()));
-		}
+		ClusterPlan running = Input.plan(before.withFiles(advisor, before.files()));
+		ClusterChange change = Changes.between(advisor, Installed.of(running),
+				Input.plan(new Input(this.wanted).advise(advisor, running).withFiles(advisor, before.files())));
 		Objects.requireNonNull(this.spec)
 			.commandLine()
 			.getOut()
-			.println((this.format == AdviseCommand.Format.JSON)
-					? JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(change)
+			.println((this.format == AdviseCommand.Format.JSON) ? Commands.json(change)
 					: Printable.seen(Documents.text(change).strip()));
 		return change.refusals().isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
 	}

@@ -20,7 +20,6 @@ import dev.pghaadvisor.review.check.ConfigChecks;
 import dev.pghaadvisor.review.check.Severity;
 import dev.pghaadvisor.review.config.Versions;
 import dev.pghaadvisor.review.paste.Collected;
-import dev.pghaadvisor.review.paste.UnreadableInputException;
 import dev.pghaadvisor.rules.RuleFileException;
 import dev.pghaadvisor.yaml.Nearest;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +29,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Reviews the files of an existing cluster. */
 @Command(name = "review", description = "Reviews the config files of an existing cluster. Nothing leaves this machine.")
@@ -87,31 +85,23 @@ final class ReviewCommand implements Callable<Integer> {
 		this.ignored.stream().filter((id) -> !ids.contains(id)).findFirst().ifPresent((id) -> {
 			throw Refusal.badInput("--ignore: There is no check " + id + ". Did you mean " + Nearest.of(id, ids) + "?");
 		});
-		Review review;
-		ReviewFiles files;
 		// patch refuses paths that leave its folder.
 		boolean fromRoot = this.patch
 				&& this.paths.stream().anyMatch((path) -> path.isAbsolute() || path.toString().contains(".."));
-		try {
-			Versions stated = new Versions(this.versions);
-			files = ReviewFiles.read(this.paths.stream()
-				.map((path) -> (fromRoot && !path.toString().equals("-")) ? path.toAbsolutePath().normalize() : path)
-				.toList());
-			review = Review.of(Advisor.withRules(null, Measurements.of(Map.of())), files.uploads(), stated,
-					Set.copyOf(this.ignored));
-		}
-		catch (UnreadableInputException ex) {
-			throw Refusal.badInput(String.valueOf(ex.getMessage()));
-		}
+		Versions stated = new Versions(this.versions);
+		ReviewFiles files = ReviewFiles.read(this.paths.stream()
+			.map((path) -> (fromRoot && !path.toString().equals("-")) ? path.toAbsolutePath().normalize() : path)
+			.toList());
+		Review review = Review.of(Advisor.withRules(null, Measurements.of(Map.of())), files.uploads(), stated,
+				Set.copyOf(this.ignored));
 		if (this.patch) {
 			new ReviewPatch(review, files, this.host).print(command, fromRoot);
 		}
 		else {
 			review = review.alsoSkipping(files.skipped());
 			command.getOut()
-				.println((this.format == AdviseCommand.Format.JSON) ? JsonMapper.shared()
-					.writerWithDefaultPrettyPrinter()
-					.writeValueAsString(ReviewDocument.of(review)) : review.markdown().strip());
+				.println((this.format == AdviseCommand.Format.JSON) ? Commands.json(ReviewDocument.of(review))
+						: review.markdown().strip());
 		}
 		return review.findings().stream().anyMatch((one) -> one.severity().ordinal() <= least) ? 1 : 0;
 	}

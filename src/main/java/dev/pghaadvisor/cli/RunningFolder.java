@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +26,8 @@ import dev.pghaadvisor.report.change.Installed;
 import dev.pghaadvisor.report.view.ClusterChange;
 import dev.pghaadvisor.request.AnswersYaml;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.FileSystemUtils;
 
 /**
  * A prepared folder, and what its cluster runs. While a change is pending, former/
@@ -275,11 +276,7 @@ record RunningFolder(Path folder, Path site, Path answers, ClusterPlan plan, Ins
 	static void forget(Path folder) throws IOException {
 		for (Path one : List.of(folder, folder.resolve(OtherSite.FOLDER), folder.resolve(KeptServer.FOLDER))) {
 			if (hasRecord(one) || hasFormerLayout(one)) {
-				try (Stream<Path> files = Files.walk(one.resolve(FORMER))) {
-					for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-						Files.delete(file);
-					}
-				}
+				FileSystemUtils.deleteRecursively(one.resolve(FORMER));
 			}
 		}
 	}

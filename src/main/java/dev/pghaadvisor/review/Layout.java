@@ -1,7 +1,6 @@
 package dev.pghaadvisor.review;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,9 +24,6 @@ import dev.pghaadvisor.rules.Design;
  */
 record Layout(List<Set<Role>> hosts, Optional<Proxy> proxy, Optional<VrrpInstance> vip, boolean proxied,
 		boolean managed) {
-
-	private static final Map<Program, Role> ROLES = Map.of(Program.POSTGRESQL, Role.POSTGRESQL, Program.DCS, Role.ETCD,
-			Program.HAPROXY, Role.HAPROXY);
 
 	static Layout of(Setup setup, Wiring wiring) {
 		Optional<Proxy> proxy = setup.writes().stream().findFirst().filter((one) -> !setup.isPoolerTier(one));

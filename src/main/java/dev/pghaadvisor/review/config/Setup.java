@@ -34,10 +34,12 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 	public record Peer(String name, Address address, boolean promotable) {
 	}
 
+	private Stream<MemberList.Row> rows() {
+		return this.list.stream().flatMap((table) -> table.rows().stream());
+	}
+
 	public List<Peer> members() {
-		Stream<Peer> listed = this.list.stream()
-			.flatMap((table) -> table.rows().stream())
-			.map((row) -> new Peer(row.name(), row.address(), !row.barred()));
+		Stream<Peer> listed = rows().map((row) -> new Peer(row.name(), row.address(), !row.barred()));
 		Stream<Peer> configured = this.patroni.stream()
 			.map((file) -> new Peer(file.at("name").word(), file.address(), file.isPromotable()));
 		Set<String> seen = new HashSet<>();
@@ -67,7 +69,7 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 		List<PatroniFile> files = this.patroni.stream().filter(PatroniFile::namesAMember).limit(MOST_MEMBERS).toList();
 		Set<String> listed = Stream
 			.concat(servers().stream().flatMap((server) -> Stream.of(server.name(), server.address().host())),
-					this.list.stream().flatMap((table) -> table.rows().stream()).map((row) -> row.address().host()))
+					rows().map((row) -> row.address().host()))
 			.collect(Collectors.toSet());
 		return files.stream()
 			.filter((file) -> !listed.contains(file.address().host()) && !listed.contains(file.at("name").text()))
@@ -280,9 +282,7 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 
 	/** Returns whether {@code patronictl list} shows a streaming replica. */
 	public boolean streams() {
-		return this.list.stream()
-			.flatMap((table) -> table.rows().stream().limit(MOST_MEMBERS))
-			.anyMatch((row) -> row.state().equals("streaming"));
+		return rows().limit(MOST_MEMBERS).anyMatch((row) -> row.state().equals("streaming"));
 	}
 
 	/** pgBackRest's stanza in a member's archive_command, or empty. */

@@ -183,12 +183,12 @@ public final class SetupReader {
 	}
 
 	private void read(Passage passage) {
-		if (passage.kind() != Passage.Kind.UNKNOWN && ++this.passages > Upload.MAX_PARTS) {
+		if (++this.passages > Upload.MAX_PARTS) {
 			throw UnreadableInputException.tooManyFiles();
 		}
 		Optional<Line> template = passage.lines().stream().filter(Markup::isTemplate).findFirst();
 		// Scripts and JSON have double braces of their own.
-		if (template.isPresent() && passage.kind() != Passage.Kind.UNKNOWN && passage.kind() != Passage.Kind.SCRIPT
+		if (template.isPresent() && passage.kind() != Passage.Kind.SCRIPT
 				&& !passage.first().text().matches("[{]($|[\"\\s].*)")) {
 			skip("note.template", passage, template.get());
 			return;

@@ -2,7 +2,6 @@ package dev.pghaadvisor.web.catalogue;
 
 import java.time.LocalDate;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -60,21 +59,13 @@ class EvidenceController {
 			Model model) {
 		model.addAllAttributes(this.tables.get());
 		model.addAttribute("switchovers", Message.of("evidence.switchovers-vary"));
-		RecordedFailure shown = chosen(failure, RecordedFailure.POWER_LOSS);
-		Replay replay = Replays.of(shown, chosen(setup, RecordedSetup.VIP_ON_LEADER));
+		RecordedFailure shown = Named.find(RecordedFailure.class, failure).orElse(RecordedFailure.POWER_LOSS);
+		Replay replay = Replays.of(shown, Named.find(RecordedSetup.class, setup).orElse(RecordedSetup.VIP_ON_LEADER));
 		model.addAttribute("replayChart", new ReplayChart(Replays.abridged(replay)));
 		model.addAttribute("replayFailures", RecordedFailure.values());
 		model.addAttribute("replaySetups", Replays.setups(shown));
 		model.addAttribute("conclusion", ReplayConclusion.of(replay));
 		return "evidence";
-	}
-
-	private static <E extends Enum<E> & Named> E chosen(String id, E otherwise) {
-		return EnumSet.allOf(otherwise.getDeclaringClass())
-			.stream()
-			.filter((one) -> one.id().equals(id))
-			.findFirst()
-			.orElse(otherwise);
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleConsumer;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.advice.Advisor;
@@ -124,13 +125,6 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 		return this.carried.keySet().stream().anyMatch((name) -> name.startsWith(PREFIX));
 	}
 
-	/** Receives a parsed number. */
-	private interface Taker {
-
-		void take(double number);
-
-	}
-
 	private static final class Reader {
 
 		private final MultiValueMap<String, String> query;
@@ -155,7 +149,7 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 			return raw;
 		}
 
-		FormField field(String name, Message label, double usual, int most, Taker taker) {
+		FormField field(String name, Message label, double usual, int most, DoubleConsumer taker) {
 			List<String> values = this.query.getOrDefault(name, List.of());
 			String typed = values.isEmpty() ? "" : Printable.seen(values.get(0)).strip();
 			Decimal byDefault = new Decimal(BigDecimal.valueOf(usual)).trimmed();
@@ -170,7 +164,7 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 				return new FormField(name, name, label, hint, typed,
 						error.then(Message.of("assumption.until-then", byDefault)));
 			}
-			taker.take(number(typed));
+			taker.accept(number(typed));
 			String plain = text(number(typed));
 			this.carried.put(name, plain);
 			this.canonical &= values.equals(List.of(plain));

@@ -55,7 +55,7 @@ public final class TypedInventory {
 	/** Converts form fields to the API's format. */
 	public static Map<String, Object> json(MultiValueMap<String, String> typed) {
 		Map<String, Object> json = new LinkedHashMap<>();
-		List<Map<String, String>> hosts = rows(typed);
+		List<Map<String, String>> hosts = rows(SiteRows.FIRST, typed);
 		for (String name : FIELDS) {
 			String value = typed.getFirst(name);
 			if (value != null && !(value.isBlank() && name.equals(InventoryFields.VIP.id()))) {
@@ -151,16 +151,12 @@ public final class TypedInventory {
 			.toList();
 	}
 
-	/** The fields of each host. */
-	public static List<Map<String, String>> rows(MultiValueMap<String, String> typed) {
-		return rows(SiteRows.FIRST, typed);
-	}
-
 	/** Each ticked box sends one value. */
 	private static String ticked(String name, MultiValueMap<String, String> typed) {
 		return String.join(", ", typed.getOrDefault(name, List.of()));
 	}
 
+	/** The fields of each host. */
 	static List<Map<String, String>> rows(String site, MultiValueMap<String, String> typed) {
 		List<Map<String, String>> hosts = new ArrayList<>();
 		for (int index = 0; typed.containsKey(site + "[" + index + "].name")

@@ -8,6 +8,7 @@ import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.report.change.Changes;
 import dev.pghaadvisor.report.change.Installed;
+import dev.pghaadvisor.report.document.DiffDocument;
 import dev.pghaadvisor.report.document.Documents;
 import dev.pghaadvisor.report.view.ClusterChange;
 import dev.pghaadvisor.request.Advised;
@@ -52,7 +53,7 @@ final class DiffCommand implements Callable<Integer> {
 		Objects.requireNonNull(this.spec)
 			.commandLine()
 			.getOut()
-			.println((this.format == AdviseCommand.Format.JSON) ? Commands.json(change)
+			.println((this.format == AdviseCommand.Format.JSON) ? Commands.json(DiffDocument.of(change))
 					: Printable.seen(Documents.text(change).strip()));
 		return change.refusals().isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
 	}

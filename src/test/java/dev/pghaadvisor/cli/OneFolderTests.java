@@ -117,7 +117,8 @@ class OneFolderTests {
 		install();
 		edit("192.0.2.100", "192.0.2.99");
 		assertThat(run("diff", this.folder.resolve("generated-from.yaml"), answers(), "--format", "json")).isOne();
-		assertThat(JsonMapper.shared().readTree(this.printed).path("refusals")).hasSize(1);
+		assertThat(JsonMapper.shared().readTree(this.printed).path("refusals")).singleElement()
+			.satisfies((refusal) -> assertThat(refusal.propertyNames()).containsExactly("key", "arguments", "english"));
 		assertThat(run("bundle", "-o", this.folder)).isOne();
 		assertThat(this.folder.resolve("topology.json")).content().doesNotContain("192.0.2.99");
 		assertThat(run("bundle", "-o", this.folder, "--not-installed")).isZero();

@@ -16,6 +16,7 @@ import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.change.Changes;
 import dev.pghaadvisor.report.change.Installed;
+import dev.pghaadvisor.report.document.DiffDocument;
 import dev.pghaadvisor.request.AdviceDocument;
 import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.ClusterRequest;

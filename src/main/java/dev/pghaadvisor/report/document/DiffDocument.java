@@ -1,4 +1,4 @@
-package dev.pghaadvisor.web.api;
+package dev.pghaadvisor.report.document;
 
 import java.util.List;
 
@@ -7,13 +7,13 @@ import dev.pghaadvisor.text.Message;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A change to a running cluster as JSON. */
+/** A change to a running cluster as JSON, for the API and the command line. */
 @Schema(name = "ClusterChange")
-record DiffDocument(Sentence headline, List<Value> inputs, List<Value> settings, String postgresql, int switchovers,
-		List<Sentence> actions, List<Sentence> clients, List<Sentence> verdicts, List<Sentence> warnings,
-		List<Sentence> refusals, List<Sentence> byHand, List<String> commands, String diff) {
+public record DiffDocument(Sentence headline, List<Value> inputs, List<Value> settings, String postgresql,
+		int switchovers, List<Sentence> actions, List<Sentence> clients, List<Sentence> verdicts,
+		List<Sentence> warnings, List<Sentence> refusals, List<Sentence> byHand, List<String> commands, String diff) {
 
-	static DiffDocument of(ClusterChange change) {
+	public static DiffDocument of(ClusterChange change) {
 		return new DiffDocument(Sentence.of(change.headline()), change.inputs().stream().map(Value::of).toList(),
 				change.settings().stream().map(Value::of).toList(), change.postgresql(), change.switchovers(),
 				sentences(change.actions()), sentences(change.clients()), sentences(change.verdicts()),
@@ -26,7 +26,7 @@ record DiffDocument(Sentence headline, List<Value> inputs, List<Value> settings,
 	}
 
 	@Schema(name = "ChangedValue")
-	record Value(String name, String then, String now, Sentence effect, ClusterChange.@Nullable FormWords words,
+	public record Value(String name, String then, String now, Sentence effect, ClusterChange.@Nullable FormWords words,
 			@Nullable Sentence sentence) {
 
 		static Value of(ClusterChange.ChangedValue value) {
@@ -39,7 +39,7 @@ record DiffDocument(Sentence headline, List<Value> inputs, List<Value> settings,
 
 	/** A script can tell sentences apart by their keys. */
 	@Schema(name = "Message")
-	record Sentence(String key, List<Object> arguments, String english) {
+	public record Sentence(String key, List<Object> arguments, String english) {
 
 		static Sentence of(Message message) {
 			List<Object> arguments = message.arguments()

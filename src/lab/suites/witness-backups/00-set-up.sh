@@ -1,6 +1,7 @@
 says '^pg1 pg2 witness1$' topology "*(h['name'] for h in t['hosts'])"
-deploy | tee ~/said
 # Here, the backups share etcd's disk, which is the worst case.
+on witness1 'umount /var/lib/pgbackrest'
+deploy | tee ~/said
 says 'mount a separate disk' cat ~/said
 says 'best-effort: prio 0' on witness1 'ionice -p $(systemctl show -P MainPID etcd)'
 has_backup witness1

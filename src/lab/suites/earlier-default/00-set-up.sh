@@ -5,4 +5,3 @@ unzip -q resources/releases/bundle-quorum-commit.zip -d first
 cd first/shop-full
 deploy
 within 60 pgbench -iq
-for _ in 1 2 3 4; do switch_over ~/earlier.gaps; done

@@ -1,4 +1,4 @@
-# Gives an earlier release's default cluster today's files while a client writes, and compares their switchovers.
+# Gives an earlier release's default cluster today's files while a client writes, then switches over and fails over.
 answers: {}
 inventory:
   cluster: shop

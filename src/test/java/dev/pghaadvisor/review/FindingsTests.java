@@ -6,10 +6,13 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.Answer.Reply;
 import dev.pghaadvisor.review.check.Quote;
+import dev.pghaadvisor.review.check.Severity;
+import dev.pghaadvisor.review.check.Verdict;
 import dev.pghaadvisor.review.paste.Upload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -80,6 +83,16 @@ class FindingsTests {
 	@MethodSource("first")
 	void whatContradictsTheIntentComesBeforeHardening(String check, String paste) {
 		assertThat(Reviews.found(Reviews.of(paste))).startsWith(check);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "synchronous_comit: on, HYGIENE", "synchronous_comit: remote_apply, DATA_LOSS",
+			"max_slot_wal_kep_size: -1, HYGIENE", "max_slot_wal_kep_size: 10GB, OUTAGE" })
+	void aMisspeltParameterOnlyMattersIfItIsNotTheDefault(String line, Severity severity) {
+		assertThat(Reviews.of(Reviews.withParameters(line)).findings())
+			.filteredOn((finding) -> finding.check().id().equals("setting-misplaced"))
+			.extracting(Verdict::severity)
+			.containsExactly(severity);
 	}
 
 	@Test

@@ -1,10 +1,12 @@
 package dev.pghaadvisor.review;
 
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -43,6 +45,23 @@ class FixesTests {
 		Review review = Reviews.of(Reviews.withShared("retry_timeout: 30") + HAPROXY);
 		assertThat(review.patch().all().diff()).contains("+    retry_timeout: 10").doesNotContain("+    ttl");
 		assertThat(review.drawbacks().toString()).contains("up to 10 s for a slow DCS", "ttl=70");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "20, 10, 10", "30, 10, 30", "10, 15, 12", "30, 0, 15", "25, 20, 9" })
+	void theTimersForASlowNetworkFitTogether(int ttl, int loopWait, int retryTimeout) {
+		Review review = withTimers("ttl: " + ttl, "loop_wait: " + loopWait, "retry_timeout: " + retryTimeout);
+		String[] instead = Pattern.compile("(ttl|loop_wait|retry_timeout)=(\\d+)")
+			.matcher(review.drawbacks().toString())
+			.results()
+			.map((setting) -> setting.group(1) + ": " + setting.group(2))
+			.toArray(String[]::new);
+		assertThat(instead).hasSize(3).contains("retry_timeout: " + retryTimeout);
+		assertThat(Reviews.found(withTimers(instead))).doesNotContain("timers-unsafe");
+	}
+
+	private static Review withTimers(String... timers) {
+		return Reviews.of(PATRONI.replace("ttl: 30", String.join("\n    ", timers)));
 	}
 
 	@Test

@@ -101,8 +101,8 @@ final class FailoverChecks {
 					"ttl: %d\nloop_wait: %d\nretry_timeout: %d".formatted(fitted.ttl(), fitted.loopWait(),
 							fitted.retryTimeout()));
 			if (fitted.retryTimeout() < shared.timers().retryTimeout()) {
-				verdict.cost(Message.of("cost.shorter-retry", fitted.retryTimeout(),
-						fitted.loopWait() + 2 * shared.timers().retryTimeout()));
+				verdict.cost(Message.of("cost.shorter-retry", fitted.retryTimeout(), shared.timers().retryTimeout(),
+						fitted.loopWait(), fitted.loopWait() + 2L * shared.timers().retryTimeout()));
 			}
 			verdict.repair(() -> known ? PatroniEdits.shared(setup, "ttl", fitted.ttl())
 				.and(PatroniEdits.shared(setup, "loop_wait", fitted.loopWait()))

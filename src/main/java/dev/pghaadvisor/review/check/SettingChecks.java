@@ -35,6 +35,10 @@ final class SettingChecks {
 	 */
 	private static final Map<String, String> DEFAULTS = defaults();
 
+	/** The defaults of parameters that Patroni leaves to PostgreSQL. */
+	private static final Map<String, String> POSTGRESQL_DEFAULTS = Map.of(PARAMETERS + "synchronous_commit", "on",
+			PARAMETERS + "max_slot_wal_keep_size", "-1");
+
 	/** Patroni ignores lower values. */
 	private static final Map<String, Integer> MINIMUMS = new TreeMap<>(Map.of("max_connections", 25, "max_wal_senders",
 			3, "max_replication_slots", 4, "max_worker_processes", 2, "max_locks_per_transaction", 32));
@@ -199,7 +203,8 @@ final class SettingChecks {
 			return !shared.isSet();
 		}
 		String one = normal(wanted.word());
-		String other = normal(shared.isSet() ? shared.word() : DEFAULTS.getOrDefault(path, ""));
+		String other = normal(shared.isSet() ? shared.word()
+				: DEFAULTS.getOrDefault(path, POSTGRESQL_DEFAULTS.getOrDefault(path, "")));
 		// 1GB and 1024MB are the same.
 		boolean otherUnit = one.matches("\\d+[a-z]*") && other.matches("\\d+[a-z]*")
 				&& !one.replaceAll("\\d", "").equals(other.replaceAll("\\d", ""));

@@ -4,10 +4,8 @@
 @import dev.pghaadvisor.component.system.Packages
 @import dev.pghaadvisor.plan.network.Ports
 @import dev.pghaadvisor.bundle.HostFiles
-@import dev.pghaadvisor.component.cluster.patroni.SizeConcerns
 @import dev.pghaadvisor.plan.settings.ImportMethod
 @param dev.pghaadvisor.bundle.Cluster cluster
-!{var memory = SizeConcerns.memory(cluster.plan());}
 # ${cluster.name()}: PostgreSQL ${cluster.platform().postgresql()} ${cluster.single() ? "on " + (cluster.hasStandbyServer() ? "two servers" : "one server") : "with high availability"}
 
 @template.system.secrets.owned()
@@ -35,10 +33,7 @@
 **Backups aren't configured.** ${cluster.single() ? "One mistake can destroy your data, so set" : "Mistakes are replicated immediately, so set"} up backups before you store real data.
 
 @endif
-@if(memory.isPresent())
-**Not enough memory for all connections.** ${memory.get().message()}
-
-@endif
+@template.guides.memory(cluster = cluster)
 @if(cluster.plan().inventory().wasSimple())
 **This cluster started in the simple design.** To move it to the full one, run `reshape.yml` as described in [Change the hosts](OPERATIONS.md#change-the-hosts). Port ${Ports.POSTGRESQL}${cluster.addOns().pooled() ? " and port " + Ports.PGBOUNCER : ""} on the VIP will keep working.
 

@@ -1,9 +1,4 @@
-@import dev.pghaadvisor.component.cluster.patroni.SizeConcerns
 @param dev.pghaadvisor.bundle.Cluster cluster
-!{var memory = SizeConcerns.memory(cluster.plan());}
-@if(memory.isPresent())
-- **Not enough memory for all connections.** ${memory.get().message()} ${memory.get().change()}
-@endif
 - **Data directory**: databases and WAL are in `/var/lib/postgresql/${cluster.platform().postgresql()}/patroni`.
 - **Locale**: `${cluster.plan().inventory().locale().name()}` with UTF-8${cluster.plan().inventory().locale().builtIn() ? ", which sorts by code point" : ""}. You can't change it later. For another one, set `locale` in the inventory of `answers.yaml`, and generate the files again.${cluster.plan().inventory().locale().builtIn() ? "" : " A new version of the C library can sort differently, so keep all hosts on one OS release."}
 @if(!cluster.plan().inventory().get(dev.pghaadvisor.plan.inventory.InventoryFields.EXTENSION_PACKAGES).isEmpty())

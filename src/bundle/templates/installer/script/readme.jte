@@ -23,6 +23,7 @@ ${"\n"}PG HA Advisor ${dev.pghaadvisor.text.Release.NAME} generated these files.
 
 @template.guides.example_hosts(cluster = cluster)
 
+@template.guides.memory(cluster = cluster)
 @template.guides.unmet(cluster = cluster)
 @template.guides.design_files(cluster = cluster)
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.bundle.Sample;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.ExamplePlan;
 import dev.pghaadvisor.plan.ExampleAdvice;
@@ -38,13 +39,11 @@ class SizeConcernsTests {
 
 	/** The admin who builds the cluster might not have the report. */
 	@Test
-	void theReadmeRepeatsTheWarning() {
-		String readme = Components
-			.bundle(ExamplePlan.of(Design.SIMPLE, Map.of("max-connections", "500"), Map.of("databaseMemoryGb", 8)),
-					Map.of())
-			.file("README.md")
-			.text();
-		assertThat(readme).contains("**Not enough memory for all connections.** 500 connections can use ");
+	void theReadmeOfEachZipRepeatsTheWarning() {
+		Sample small = Sample.DEFAULT.with(Map.of("connections", "100-500"), Map.of("databaseMemoryGb", 8));
+		assertThat(List.of(small, small.asScriptZip()))
+			.allSatisfy((sample) -> assertThat(sample.bundle().file("README.md").text()).contains(
+					"**Not enough memory for all connections.** 500 connections can use ", "Give each database host "));
 	}
 
 	@ParameterizedTest

@@ -115,9 +115,9 @@ public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integ
 	}
 
 	/** The notice about a typed size that is invalid, or empty. */
-	public static Message sizeError(String typed) {
+	public static Message sizeError(MultiValueMap<String, String> typed) {
 		List<Message> notices = new ArrayList<>();
-		size(typed, notices);
+		size(Objects.toString(typed.getFirst(StatedSize.FIELD), ""), notices);
 		return Message.joined(" ", notices);
 	}
 

@@ -3,7 +3,6 @@ package dev.pghaadvisor.web.wizard;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinTask;
 import java.util.function.Predicate;
@@ -157,7 +156,7 @@ class QuestionsController {
 		Resume resume = new Resume(ROUTE, link(draft.given(), step(typed), draft.assumptions()), draft);
 		this.page.fill(resume, Recommendation::withoutAlternatives, model);
 		model.addAttribute("assumedGb", draft.recommendation().advice().answers().get(DatabaseSize.CHOICE).gigabytes());
-		Message sizeError = GivenAnswers.sizeError(Objects.toString(typed.getFirst(StatedSize.FIELD), ""));
+		Message sizeError = GivenAnswers.sizeError(typed);
 		model.addAttribute("sizeError", sizeError);
 		model.addAttribute("replaced",
 				draft.given().replaced().stream().filter(Predicate.not(sizeError::equals)).toList());

@@ -38,6 +38,9 @@ class WizardController {
 	 */
 	private static final String TO_LINK = "toLink";
 
+	/** That page keeps a mistyped size in its field, with the error. */
+	private static final String BACK_TO_QUESTIONS = "forward:/advisor";
+
 	private final Questionnaire questionnaire;
 
 	private final AdvicePage page;
@@ -55,6 +58,9 @@ class WizardController {
 
 	@GetMapping(ROUTE)
 	String advice(@RequestParam MultiValueMap<String, String> query, Model model, HttpServletResponse response) {
+		if (hasWrongSize(query)) {
+			return BACK_TO_QUESTIONS;
+		}
 		GivenAnswers given = GivenAnswers.of(this.questionnaire, AssumptionForm.without(query));
 		if (!given.canonical() && given.replaced().isEmpty() && AssumptionForm.of(null, query).carried().isEmpty()) {
 			// Only assumptions need a plan to find the shortest link.
@@ -78,6 +84,9 @@ class WizardController {
 	 */
 	@PostMapping(path = ROUTE, consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
 	String adviceAgain(@RequestParam MultiValueMap<String, String> typed, Model model, HttpServletResponse response) {
+		if (HostTable.isPassedOn(typed) && hasWrongSize(typed)) {
+			return BACK_TO_QUESTIONS;
+		}
 		remember(response);
 		Draft draft = this.drafts.ofForm(typed);
 		this.drafts.beforeOffer(typed).ifPresent((before) -> {
@@ -112,6 +121,10 @@ class WizardController {
 		AdvicePage.posted(DETAILS, model);
 		this.page.fill(Resume.at(DETAILS, this.drafts.ofForm(typed)), UnaryOperator.identity(), model);
 		return "advice-details";
+	}
+
+	private static boolean hasWrongSize(MultiValueMap<String, String> typed) {
+		return !GivenAnswers.sizeError(typed).isEmpty();
 	}
 
 	/**

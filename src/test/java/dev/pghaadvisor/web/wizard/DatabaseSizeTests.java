@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
+import dev.pghaadvisor.web.input.HostSheet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,6 +84,16 @@ class DatabaseSizeTests {
 		assertThat(this.mvc.get().uri("/advisor?databaseSizeGb=huge")).bodyText()
 			.containsSubsequence("value=\"huge\" aria-invalid", "is not a number", said("size.ignored"), "</fieldset>")
 			.containsOnlyOnce("is not a number");
+	}
+
+	@Test
+	void aWrongSizeGetsNoRecommendation() {
+		assertThat(this.mvc.get().uri("/advice").param("databaseSizeGb", "about 1,5 TB")).hasForwardedUrl("/advisor");
+		assertThat(this.mvc.post()
+			.uri("/advice")
+			.formField(HostSheet.ROWS, "3")
+			.formField("databaseSizeGb", "huge")
+			.with(SecurityMockMvcRequestPostProcessors.csrf())).hasForwardedUrl("/advisor");
 	}
 
 	@ParameterizedTest

@@ -90,7 +90,7 @@ public record Diagram(Drawing drawing) {
 	}
 
 	public int writePort() {
-		return Ports.HAPROXY_WRITE;
+		return pooled() ? Ports.HAPROXY_POOLED : Ports.HAPROXY_WRITE;
 	}
 
 	public int readPort() {
@@ -99,8 +99,12 @@ public record Diagram(Drawing drawing) {
 
 	/** What PgBouncer does, or {@link Message#NONE} without it. */
 	public Message pooler() {
-		return hosts((host) -> host.has(Role.PGBOUNCER)).isEmpty() ? Message.NONE
-				: Message.of("drawn.pooler", proxied() ? Ports.HAPROXY_POOLED : Ports.PGBOUNCER);
+		return (proxied() ? Message.of("drawn.pooler.writes") : Message.of("drawn.pooler", Ports.PGBOUNCER))
+			.when(pooled());
+	}
+
+	private boolean pooled() {
+		return !hosts((host) -> host.has(Role.PGBOUNCER)).isEmpty();
 	}
 
 	public List<Node> databases() {

@@ -77,7 +77,10 @@ class BriefTests {
 	@Test
 	void drawsEachLayerWhereItRuns() {
 		assertThat(brief(Map.of("read-scaling", "now", "pooler", "session")).drawing().lines()).containsSubsequence(
-				"HAProxy on pg1, pg2, pg3: writes on port 5000, reads on port 5001", said("drawn.pooler", 6000));
+				"HAProxy on pg1, pg2, pg3: writes on port 6000, reads on port 5001", said("drawn.pooler.writes"));
+		assertThat(brief(Map.of("read-scaling", "now")).drawing().writePort()).isEqualTo(5000);
+		assertThat(brief(Map.of("criticality", "internal", "pooler", "session")).drawing().lines())
+			.contains(said("drawn.pooler", 6432));
 		Diagram apart = brief(Map.of("layers", "separate")).drawing();
 		assertThat(apart.proxies()).extracting(ReportView.Machine::name).containsExactly("lb1", "lb2");
 		assertThat(apart.others()).extracting(Diagram.Node::job).containsExactly("etcd", "etcd", "etcd");

@@ -45,7 +45,8 @@ class AdvicePageTests {
 	@Test
 	void everyStepShowsThePooler() {
 		for (String step : List.of("/advisor", "/advice")) {
-			assertThat(this.mvc.get().uri(step + "?pooler=session")).bodyText().contains(said("drawn.pooler", 6000));
+			assertThat(this.mvc.get().uri(step + "?pooler=session")).bodyText()
+				.contains(said("drawing.writes", 6000), said("drawn.pooler.writes"));
 		}
 		assertThat(this.mvc.get().uri("/advice/hosts?pooler=session")).bodyText().contains(">PgBouncer</button>");
 	}

@@ -82,7 +82,8 @@ class DatabaseSizeTests {
 	@Test
 	void aWrongSizeStaysInItsFieldWithItsError() {
 		assertThat(this.mvc.get().uri("/advisor?databaseSizeGb=huge")).bodyText()
-			.containsSubsequence("value=\"huge\" aria-invalid", "is not a number", said("size.ignored"), "</fieldset>")
+			.containsSubsequence("value=\"huge\" aria-invalid=\"true\" autofocus", "is not a number",
+					said("size.ignored"), "</fieldset>")
 			.containsOnlyOnce("is not a number");
 	}
 

@@ -228,20 +228,6 @@ public final class Deployment {
 		return inBundle("cat secrets/roles/" + role).run().orThrow().strip();
 	}
 
-	/**
-	 * Returns the README's pgjdbc URL for an additional role's database. The URL also
-	 * works outside the admin's home directory.
-	 */
-	public String driversAddress(String role) {
-		return inBundle("grep -o 'jdbc:postgresql://[^\"]*' CONNECT.md | head -n 1").run()
-			.orThrow()
-			.strip()
-			.replace("sslrootcert=ca.crt", "sslrootcert=" + this.servers.place(AUTHORITY))
-			.replaceFirst("/[^/?]+[?]user=[^&]+", "/" + role + "?user=" + role)
-			.replaceFirst("/[^/?]+[?]user=[^&]+", "/" + role + "?user=" + role)
-			.replace("socketTimeout=900", "socketTimeout=10");
-	}
-
 	/** The password that prepare.sh generated for the application. */
 	public String applicationPassword() {
 		return inBundle("cat secrets/application").run().orThrow().strip();

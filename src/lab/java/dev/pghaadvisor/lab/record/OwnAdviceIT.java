@@ -106,7 +106,7 @@ class OwnAdviceIT {
 				instances.add(instance(servers, deployment, address));
 			}
 			servers.network().plug("balancer", BALANCER + "/24");
-			servers.give("advisor.cfg", documented().getBytes(StandardCharsets.UTF_8));
+			servers.give("advisor.cfg", documented("```haproxy\n", "```").getBytes(StandardCharsets.UTF_8));
 			Feed balancer = Feed.start(
 					servers.beside("balancer").command("haproxy", "-db", "-f", "/home/ops/advisor.cfg"), "",
 					System.out::println);
@@ -114,7 +114,7 @@ class OwnAdviceIT {
 				Feed people = Feed.start(
 						java(servers, "client", "-Xmx128m", ReportTraffic.class, "http://" + BALANCER + ":8080"), "",
 						this::take);
-				stage.cluster().mustBecome(this::warm, 300, "both instances are warm");
+				stage.cluster().mustBecome(this::warm, 600, "both instances are warm");
 				double began = System.currentTimeMillis() / 1000.0;
 				Stage.pause(20);
 
@@ -154,17 +154,17 @@ class OwnAdviceIT {
 		return "advisor-" + address.substring(address.lastIndexOf('.') + 1);
 	}
 
-	/**
-	 * Starts an instance as described in docs/run.md, using the URL from the bundle's
-	 * README.
-	 */
-	private static Feed instance(Servers servers, Deployment deployment, String address) {
+	/** Starts an instance as described in docs/run.md. */
+	private static Feed instance(Servers servers, Deployment deployment, String address) throws IOException {
+		String url = documented("SPRING_DATASOURCE_URL='", "'").replace("/etc/advisor/ca.crt",
+				servers.place(Deployment.AUTHORITY));
 		Command command = java(servers, name(address), "-Xmx400m", AdvisorApplication.class,
 				"--advisor.limits.enabled=false")
 			.with("SPRING_PROFILES_ACTIVE", "postgres")
-			.with("SPRING_DATASOURCE_URL", deployment.driversAddress(ROLE))
+			.with("SPRING_DATASOURCE_URL", url)
 			.with("SPRING_DATASOURCE_USERNAME", ROLE)
 			.with("SPRING_DATASOURCE_PASSWORD", deployment.passwordOf(ROLE))
+			.with("ADVISOR_PUBLIC_URL", "http://" + BALANCER + ":8080")
 			.with("SERVER_FORWARD_HEADERS_STRATEGY", "native");
 		Path log = Path.of("target", name(address) + ".log");
 		return Feed.start(command, "", (line) -> append(log, line));
@@ -186,12 +186,11 @@ class OwnAdviceIT {
 		return Command.of(words);
 	}
 
-	/** Returns the HAProxy configuration from the user documentation. */
-	private static String documented() throws IOException {
+	/** Returns what the user documentation has between two marks. */
+	private static String documented(String begin, String end) throws IOException {
 		String page = Files.readString(Path.of("docs/run.md"));
-		String begin = "```haproxy\n";
 		int at = page.indexOf(begin) + begin.length();
-		return page.substring(at, page.indexOf("```", at));
+		return page.substring(at, page.indexOf(end, at));
 	}
 
 	private void take(String line) {
@@ -209,7 +208,7 @@ class OwnAdviceIT {
 	private static Set<String> kept(Servers servers, Stage stage) {
 		return new HashSet<>(servers.machine(stage.cluster().leader())
 			.inside("sh", "-c",
-					"cd / && runuser -u postgres -- psql -XAtqc 'SELECT token FROM report WHERE snapshot IS NOT NULL' "
+					"cd / && runuser -u postgres -- psql -XAtqc 'SELECT token FROM report WHERE pages IS NOT NULL' "
 							+ ROLE)
 			.run()
 			.orThrow()

@@ -1,5 +1,5 @@
 # The steps of TutorialSettingsIT. Each setting has three functions: one that applies it, one that injects a fault
-# while a client writes, and one that applies the review's corrected lines from ~/corrected.
+# while a client writes, and one that applies the review's lines from ~/corrected or ~/fix.diff.
 
 everywhere() { for host in pg1 pg2 pg3; do on $host "$1"; done; }
 switch() { healthy; on pg1 "hactl switchover main --leader $(leader) --candidate $(candidate) --force" >&2; }
@@ -53,7 +53,9 @@ weighted_check_fault() {
 	everywhere 'systemctl start keepalived'
 }
 weighted_check_fix() {
-	everywhere "sed -i 's/weight 2/$(cat ~/corrected)/' /etc/keepalived/keepalived.conf && systemctl reload keepalived"
+	local weight
+	weight=$(sed -n 's/^+ *weight //p' ~/fix.diff)
+	everywhere "sed -i 's/weight 2/weight $weight/' /etc/keepalived/keepalived.conf && systemctl reload keepalived"
 	sleep 10
 }
 

@@ -17,6 +17,7 @@ import dev.pghaadvisor.lab.deploy.Deployment;
 import dev.pghaadvisor.lab.deploy.Download;
 import dev.pghaadvisor.lab.machine.Servers;
 import dev.pghaadvisor.review.Outlook;
+import dev.pghaadvisor.review.Patch;
 import dev.pghaadvisor.review.Review;
 import dev.pghaadvisor.review.Reviews;
 import dev.pghaadvisor.review.check.Verdict;
@@ -57,7 +58,7 @@ class TutorialSettingsIT {
 	enum Tutorial {
 
 		SLOW_CHECKS("debian-13-full-3", "haproxy-slow-checks", Outlook::switchover),
-		WEIGHTED_CHECK("debian-13-simple-3", "vip-weight-ineffective", Outlook::switchover),
+		WEIGHTED_CHECK("debian-13-simple-3", "vip-not-tied-to-leader", Outlook::switchover),
 		FAILSAFE("debian-13-simple-3", "failsafe-off", Outlook::quorumLoss);
 
 		private final String shape;
@@ -96,6 +97,10 @@ class TutorialSettingsIT {
 				.orElseThrow();
 			ObjectNode failed = measure(name, tutorial.predicted.apply(before.outlook()));
 			booted.give("corrected", finding.places().get(0).corrected().getBytes(StandardCharsets.UTF_8));
+			Patch.Fix fix = before.fix(finding);
+			if (fix != null) {
+				booted.give("fix.diff", fix.diff().getBytes(StandardCharsets.UTF_8));
+			}
 			run(name + "_fix");
 			Review after = Reviews.of(run("paste"));
 			ObjectNode fixed = measure(name, tutorial.predicted.apply(after.outlook()));

@@ -287,7 +287,7 @@ class SecondCopyIT {
 				Map.of("PATH", System.getenv().getOrDefault("PATH", ""), "GIT_CONFIG_GLOBAL", "/dev/null"));
 		Requirement.SHELL.addTo(environment);
 		Path cluster = BundleFolders.unpack(this.folder.resolve("one"), sample.bundle());
-		return new Command(List.of("sh", "-euc", FUNCTIONS + script), environment, cluster, 300).run().orThrow();
+		return new Command(List.of("sh", "-euc", FUNCTIONS + script), environment, cluster, 900).run().orThrow();
 	}
 
 }

@@ -129,6 +129,7 @@ class OrderedDisksTests {
 				""");
 		return Command
 			.of("sh", script.toString(), Path.of("").toAbsolutePath().toString(), cases, String.valueOf(walFiles))
+			.within(600)
 			.run()
 			.orThrow()
 			.lines()

@@ -13,7 +13,9 @@ within 400 whole
 # The replica with the most WAL can't reach etcd.
 first=$(leader) ahead=$(candidate) behind=$(spare)
 block() { on "$1" "nft 'table inet lab { chain out { type filter hook output priority 0; meta skuid postgres tcp dport $2 drop; }; }'"; }
-on "$first" "nft 'table inet lab { chain out { type filter hook output priority 0; ip daddr $(address "$behind") tcp sport 5432 drop; }; }'"
+# Only its WAL is dropped, because that host's HAProxy might hold the VIP.
+port=$(superuser "$first" "SELECT client_port FROM pg_stat_replication WHERE application_name = '$behind'")
+on "$first" "nft 'table inet lab { chain out { type filter hook output priority 0; ip daddr $(address "$behind") tcp sport 5432 tcp dport $port drop; }; }'"
 writes
 block "$ahead" 2379
 lab power-off "$first"

@@ -112,10 +112,10 @@ class Election:
             return member.limitation
         if not member.reads_etcd:
             return "gets no answer from etcd"
-        if self.config.get("failsafe_mode") and member.name not in (self.keys["failsafe"] or [member.name]):
-            return "isn't in the leader's list of members yet"
         if self.is_outdated(member):
             return f"is on timeline {member.timeline}, and lacks the commits of timeline {self.keys['timeline']}"
+        if self.config.get("failsafe_mode") and member.name not in (self.keys["failsafe"] or [member.name]):
+            return "isn't in the leader's list of members yet"
         if self.lag(member) > self.limit:
             return f"is {self.lag(member) / MB:.0f} MB behind, and maximum_lag_on_failover is {self.limit / MB:.0f} MB"
         return self.missing_votes(member) if self.synchronous else ""
@@ -149,11 +149,26 @@ class Election:
         names = last if self.synchronous and last in down else " and ".join(down)
         return [f"First bring back {names}, which might have the only copy of some commits."]
 
+    def step_aside(self) -> list[str]:
+        """Without an outdated member, Patroni can elect another by its usual rules, and then rewinds the first."""
+        ahead = {name for member in self.members if not self.own_refusal(member) for name in self.blockers(member)}
+        stale = [member.name for member in self.members if member.name in ahead and self.is_outdated(member)]
+        without = [replace(member, answer={}) if member.name in stale else member for member in self.members]
+        if len(stale) != 1 or not (winners := " or ".join(replace(self, members=without).winners())):
+            return []
+        seconds = 3 * int(self.config.get("loop_wait", 10))
+        return [
+            f"{winners} takes over while {stale[0]} is stopped.",
+            f"On {stale[0]}, run: systemctl stop patroni; sleep {seconds}; systemctl start patroni",
+        ]
+
     def remedies(self, cluster: str) -> list[str]:
         """Returns what gets a leader without the old one when there is no winner, the safest first."""
         able = [member for member in self.members if not member.limitation]
         if cut_off := " and ".join(member.name for member in able if not member.reads_etcd):
             return [f"Restore the connection from {cut_off} to etcd. See journalctl -u patroni there."]
+        if aside := self.step_aside():
+            return aside
         enough = UNLIMITED if self.config.get("synchronous_mode_strict") else 2 * max(map(self.lag, able), default=0)
         # Unlike a forced failover, this lets Patroni choose a replica with the commits that did wait.
         if self.synchronous and replace(self, config=self.config | {"maximum_lag_on_failover": enough}).winners():

@@ -277,6 +277,19 @@ class ElectionTests(StatusTest):
         self.keys |= {"standbys": ["pg2"], "quorum": 0}
         self.says("Why +pg2 takes over")
 
+    def test_an_outdated_member_steps_aside_if_another_can_then_win(self):
+        del self.cluster["members"][0]
+        del self.seen["pg1"]["postgresql"]
+        self.config |= {"check_timeline": True, "failsafe_mode": True}
+        self.keys |= {"timeline": 5, "failsafe": ["pg1", "pg2"]}
+        self.members["pg1"] |= {"role": "replica", "timeline": 5, "xlog": {"replayed_location": LSN}}
+        self.members["pg2"]["timeline"] = 5
+        self.members["pg3"] |= {"timeline": 4, "xlog": {"replayed_location": LSN + MB}}
+        self.says(
+            "^(?!.*accept losing).*pg1 must wait for pg3.*pg3 is on timeline 4.*What helps +pg1 .*takes over while pg3"
+            ".*On pg3, run: systemctl stop patroni; sleep 30; systemctl start patroni"
+        )
+
     def test_nothing_is_promised_without_the_keys(self):
         for host in self.seen.values():
             host["keys"] = None

@@ -92,7 +92,9 @@ record Assessment(Setup setup, Wiring wiring, Message unread, Map<String, Verdic
 
 	List<Answer> answers() {
 		SafetyAnswers safety = new SafetyAnswers(this);
-		return List.of(new FailoverAnswer(this).answer(), safety.commitLoss(), safety.restore(), safety.stranger());
+		return Stream.of(new FailoverAnswer(this).answer(), safety.commitLoss(), safety.restore(), safety.stranger())
+			.map(new DisputedSettings(this.setup)::applyTo)
+			.toList();
 	}
 
 }

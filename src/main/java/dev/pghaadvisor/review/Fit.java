@@ -83,12 +83,13 @@ public record Fit(Outcome outcome, List<Requirement> requirements, List<Message>
 
 	static @Nullable ExistingCluster facts(Assessment cluster) {
 		ClusterFacts facts = cluster.prediction().facts();
-		Answer failover = new FailoverAnswer(cluster).answer();
+		DisputedSettings disputed = new DisputedSettings(cluster.setup());
+		Answer failover = disputed.applyTo(new FailoverAnswer(cluster).answer());
 		SafetyAnswers safety = new SafetyAnswers(cluster);
 		Map<Trait, Boolean> traits = Map.of(Trait.FAILS_OVER, failover.isGood(), Trait.NO_FAILOVER, failover.isBad(),
-				Trait.KEEPS_COMMITS, safety.commitLoss().isGood(), Trait.UNBOUNDED_LOSS,
-				safety.unboundedLoss().isPresent(), Trait.RESTORES, safety.restore().isGood(), Trait.NO_RESTORE,
-				safety.restore().isBad(), Trait.READS, cluster.servesReads(), Trait.POOLER,
+				Trait.KEEPS_COMMITS, disputed.applyTo(safety.commitLoss()).isGood(), Trait.UNBOUNDED_LOSS,
+				safety.unboundedLoss().isPresent(), Trait.RESTORES, disputed.applyTo(safety.restore()).isGood(),
+				Trait.NO_RESTORE, safety.restore().isBad(), Trait.READS, cluster.servesReads(), Trait.POOLER,
 				!cluster.setup().pgbouncer().isEmpty(), Trait.PROXIES_UNKNOWN, cluster.layout().hidesProxies(),
 				Trait.STANDBY_CLUSTER,
 				cluster.setup().neighbours().stream().anyMatch((other) -> other.shared().isStandbyCluster()));

@@ -25,9 +25,10 @@ public record Outlook(Message leaderFailure, Message dataLoss, Message switchove
 				cluster.waitsAtOnce());
 		FailoverAnswer failover = new FailoverAnswer(cluster);
 		Message stranded = Message.of("outlook.stranded");
+		boolean agreed = new DisputedSettings(cluster.setup()).lines(Answer.Question.COMMIT_LOSS).isEmpty();
+		Message loss = agreed ? calculated.dataLoss : Message.of("outlook.unknown");
 		return new Outlook(failover.survivesHost() ? calculated.leaderFailure : stranded,
-				new SafetyAnswers(cluster).unboundedLoss().isPresent() ? Message.of("outlook.unbounded-loss")
-						: calculated.dataLoss,
+				new SafetyAnswers(cluster).unboundedLoss().isPresent() ? Message.of("outlook.unbounded-loss") : loss,
 				failover.isStranded() ? stranded : calculated.switchover, calculated.quorumLoss);
 	}
 

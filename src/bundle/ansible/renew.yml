@@ -1,4 +1,4 @@
-# Renews all certificates, one host at a time. Sessions stay open.
+# Renews all certificates, one host at a time.
 #   ansible-playbook renew.yml              needed only with your own CA. verify.yml warns 30 days before certificates expire
 # To replace the CAs as well, take these three steps. Each step renews all certificates:
 #   ansible-playbook renew.yml -e ca=new    hosts trust the old and new CAs. Now give every application the new secrets/ca.crt

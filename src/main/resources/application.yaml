@@ -7,7 +7,8 @@ spring:
   datasource:
     # Unless WRITE_DELAY is 0, H2 confirms commits before writing them and could lose saved reports.
     # Reports are large and rarely read twice, so the page cache is only 4 MB and the query cache is off.
-    url: jdbc:h2:file:${advisor.data};WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE;CACHE_SIZE=4096;QUERY_CACHE_SIZE=0
+    # With "private:", only the file's owner can read it (OwnerOnlyFiles).
+    url: jdbc:h2:file:private:${advisor.data};WRITE_DELAY=0;DB_CLOSE_ON_EXIT=FALSE;CACHE_SIZE=4096;QUERY_CACHE_SIZE=0
     username: sa
     password: ""
     hikari:
@@ -88,8 +89,6 @@ management:
     web:
       discovery:
         enabled: false
-      exposure:
-        include: health, prometheus
   metrics:
     system:
       diskspace:

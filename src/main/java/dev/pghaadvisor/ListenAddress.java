@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
 
+import dev.pghaadvisor.web.server.LoopbackNames;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,8 @@ import org.springframework.util.StringUtils;
 
 /**
  * The advisor has no login, so it only listens on loopback until its operator gives it a
- * public URL or an address. Its last startup line says which applies.
+ * public URL or an address. Its last startup line says which applies. With a public URL,
+ * the metrics need their own port or an explicit setting.
  */
 class ListenAddress implements EnvironmentPostProcessor, ApplicationListener<ApplicationReadyEvent> {
 
@@ -32,13 +34,19 @@ class ListenAddress implements EnvironmentPostProcessor, ApplicationListener<App
 
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-		if (StringUtils.hasText(text(environment, ADDRESS)) || StringUtils.hasText(text(environment, PUBLIC_URL))) {
+		boolean published = StringUtils.hasText(text(environment, PUBLIC_URL));
+		boolean metricsPort = ManagementPortType.get(environment) == ManagementPortType.DIFFERENT;
+		if (!published || metricsPort) {
+			environment.getPropertySources()
+				.addLast(new MapPropertySource("metrics",
+						Map.of("management.endpoints.web.exposure.include", "health,prometheus")));
+		}
+		if (published || StringUtils.hasText(text(environment, ADDRESS))) {
 			return;
 		}
-		Map<String, Object> addresses = new HashMap<>(Map.of(ADDRESS, LOOPBACK));
+		Map<String, Object> addresses = new HashMap<>(Map.of(ADDRESS, LOOPBACK, LoopbackNames.ONLY, true));
 		// A separate port for the metrics doesn't inherit the server's address.
-		if (ManagementPortType.get(environment) == ManagementPortType.DIFFERENT
-				&& !StringUtils.hasText(text(environment, "management.server.address"))) {
+		if (metricsPort && !StringUtils.hasText(text(environment, "management.server.address"))) {
 			addresses.put("management.server.address", LOOPBACK);
 		}
 		// These come first, because an empty variable would otherwise mean every address.
@@ -60,8 +68,9 @@ class ListenAddress implements EnvironmentPostProcessor, ApplicationListener<App
 		boolean everywhere = address == null || address.isAnyLocalAddress();
 		String url = StringUtils.hasText(publicUrl) ? publicUrl : "http://" + host(address) + ":" + port;
 		if (address != null && address.isLoopbackAddress()) {
-			return "Open %s. Only this machine can connect to port %s. To open it to others, start with --server.address=0.0.0.0. There is no login."
-				.formatted(url, port);
+			return ("Open %1$s. Only this machine can connect to port %2$s. From another one, first run ssh -L %2$s:%3$s:%2$s USER@THIS-MACHINE."
+					+ " To open it to everyone on your network, start with --server.address=0.0.0.0. There is no login.")
+				.formatted(url, port, host(address));
 		}
 		return "Open %s. Anyone who reaches port %s on %s can use the advisor, because there is no login."
 			.formatted(url, port, everywhere ? "any address" : host(address));

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
+import dev.pghaadvisor.web.server.LoopbackNames;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +24,7 @@ class ListenAddressTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
 			textBlock = """
-					other              | value               | 127.0.0.1 | http://localhost:8080. Only this machine.*--server.address=0.0.0.0
+					other              | value               | 127.0.0.1 | http://localhost:8080. Only this machine.*ssh -L 8080:localhost:8080 .*--server.address=0.0.0.0
 					SERVER_ADDRESS     | ''                  | 127.0.0.1 | Only this machine
 					SERVER_ADDRESS     | 0.0.0.0             | 0.0.0.0   | http://localhost:8080. Anyone .* on any address
 					SERVER_ADDRESS     | 192.0.2.7           | 192.0.2.7 | http://192.0.2.7:8080. Anyone .* on 192.0.2.7
@@ -32,6 +33,7 @@ class ListenAddressTests {
 	void onlyAnAddressOrAPublicUrlOpensTheAdvisor(String variable, String value, String address, String line) {
 		StandardEnvironment environment = with(Map.of(variable, value));
 		assertThat(environment.getProperty("server.address")).isEqualTo(address);
+		assertThat(environment.containsProperty(LoopbackNames.ONLY)).isEqualTo("127.0.0.1".equals(address));
 		assertThat(ListenAddress.describe(environment, "8080")).containsPattern(line);
 	}
 
@@ -39,6 +41,18 @@ class ListenAddressTests {
 	void aSeparatePortForTheMetricsStaysOnLoopbackToo() {
 		assertThat(with(Map.of("MANAGEMENT_SERVER_PORT", "9090")).getProperty("management.server.address"))
 			.isEqualTo("127.0.0.1");
+	}
+
+	@Test
+	void aPublicUrlClosesTheMetricsUntilTheOperatorOpensThem() {
+		String exposed = "management.endpoints.web.exposure.include";
+		String url = "https://example.org";
+		assertThat(with(Map.of()).getProperty(exposed)).contains("prometheus");
+		assertThat(with(Map.of("ADVISOR_PUBLIC_URL", url)).getProperty(exposed)).isNull();
+		assertThat(with(Map.of("ADVISOR_PUBLIC_URL", url, "MANAGEMENT_SERVER_PORT", "9090")).getProperty(exposed))
+			.contains("prometheus");
+		assertThat(with(Map.of("MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE", "health")).getProperty(exposed))
+			.isEqualTo("health");
 	}
 
 	@Test

@@ -11,8 +11,11 @@ import java.util.Optional;
 
 import javax.sql.DataSource;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.document.SharedPages;
+import org.h2.store.fs.FilePath;
+import org.h2.store.fs.FileUtils;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.annotation.Value;
@@ -20,6 +23,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -31,6 +35,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 class StoreConfiguration {
 
 	private static final String H2_FILE = "jdbc:h2:file:";
+
+	static {
+		FilePath.register(new OwnerOnlyFiles());
+	}
 
 	/** Flyway opens the first connection. */
 	@Bean
@@ -44,7 +52,7 @@ class StoreConfiguration {
 	/** This name replaces Spring Boot's check of the working directory. */
 	@Bean
 	StoreDisk diskSpaceHealthIndicator(@Value("${spring.datasource.url:}") String url) {
-		return new StoreDisk(embedded(url).map((path) -> new File(path + ".mv.db")).orElse(null));
+		return new StoreDisk(embedded(url).map((path) -> new File(FileUtils.unwrap(path) + ".mv.db")).orElse(null));
 	}
 
 	/** The path of an embedded store, without its extension. */
@@ -66,6 +74,13 @@ class StoreConfiguration {
 					? new OnDisk(transactions, store) : new TransactionTemplate(transactions);
 			return new Reports(writer, pages, rows, artifacts, transaction, Clock.systemUTC(), capacity);
 		}
+	}
+
+	/** A store that failed to open has no reports bean, and is left alone. */
+	@Bean
+	@DependsOn("reports")
+	@Nullable Compaction compaction(@Value("${spring.datasource.url:}") String url, DataSource store) throws SQLException {
+		return embedded(url).isPresent() ? new Compaction(store.unwrap(HikariDataSource.class)) : null;
 	}
 
 	/** Limits the number of reports only if advisor.reports.most is set. */

@@ -2,12 +2,14 @@ package dev.pghaadvisor.web.server;
 
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
 import org.springframework.security.config.http.SessionCreationPolicy;
 import org.springframework.security.config.observation.SecurityObservationSettings;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.csrf.CookieCsrfTokenRepository;
+import org.springframework.security.web.csrf.CsrfFilter;
 import org.springframework.security.web.header.writers.CrossOriginOpenerPolicyHeaderWriter.CrossOriginOpenerPolicy;
 import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWriter.ReferrerPolicy;
 
@@ -22,7 +24,12 @@ class SecurityConfiguration {
 	}
 
 	@Bean
-	SecurityFilterChain headersAndForms(HttpSecurity http, WebProperties properties) throws Exception {
+	SecurityFilterChain headersAndForms(HttpSecurity http, WebProperties properties, Environment environment)
+			throws Exception {
+		// Unlike other filters, this chain also guards a separate port for the metrics.
+		if (environment.getProperty(LoopbackNames.ONLY, Boolean.class, false)) {
+			http.addFilterBefore(new LoopbackNames(), CsrfFilter.class);
+		}
 		CookieCsrfTokenRepository tokens = new CookieCsrfTokenRepository();
 		// With SameSite=Strict, following an external link would replace the token and
 		// break forms in other tabs.

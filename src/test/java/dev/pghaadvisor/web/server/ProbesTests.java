@@ -32,4 +32,9 @@ class ProbesTests {
 		});
 	}
 
+	@Test
+	void aPublicUrlHasNoMetrics() {
+		assertThat(this.mvc.get().uri("/actuator/prometheus")).hasStatus(404);
+	}
+
 }

@@ -10,7 +10,7 @@ public final class Printable {
 
 	private static final int LONGEST = 60;
 
-	private static final Pattern UNPRINTABLE = Pattern.compile("[^\\x20-\\x7e]");
+	private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Z}&&[^ ]]");
 
 	/** Control characters and bidirectional marks. */
 	private static final Pattern UNSEEN = Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\r\n\t]]");
@@ -20,8 +20,9 @@ public final class Printable {
 
 	/** Shortens the text to 60 printable characters. */
 	public static String of(String typed) {
-		String printable = UNPRINTABLE.matcher(typed).replaceAll("?");
-		return (printable.length() > LONGEST) ? printable.substring(0, LONGEST) + "..." : printable;
+		String printable = UNPRINTABLE.matcher(typed.replaceAll("\\h", " ")).replaceAll("?");
+		return (printable.codePointCount(0, printable.length()) > LONGEST)
+				? printable.substring(0, printable.offsetByCodePoints(0, LONGEST)) + "..." : printable;
 	}
 
 	/** Removes unprintable characters without shortening the text. */

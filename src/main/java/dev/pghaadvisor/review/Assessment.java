@@ -8,6 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.component.cluster.patroni.StrictMode;
+import dev.pghaadvisor.forecast.outage.ClusterFacts;
+import dev.pghaadvisor.forecast.requirement.ExistingCluster;
+import dev.pghaadvisor.forecast.requirement.ExistingCluster.Trait;
 import dev.pghaadvisor.review.check.ConfigCheck;
 import dev.pghaadvisor.review.check.ConfigChecks;
 import dev.pghaadvisor.review.check.Severity;
@@ -18,6 +21,7 @@ import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.paste.Passage;
 import dev.pghaadvisor.review.path.Wiring;
 import dev.pghaadvisor.text.Message;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One cluster with the verdict of every check.
@@ -88,6 +92,23 @@ record Assessment(Setup setup, Wiring wiring, Message unread, Map<String, Verdic
 			.stream()
 			.flatMap((file) -> file.databases().stream())
 			.anyMatch((proxy) -> proxy.checksHttp() && proxy.path() == RestPath.REPLICA);
+	}
+
+	/** What the wizard needs to know, or null without a forecast. */
+	@Nullable ExistingCluster existing() {
+		ClusterFacts facts = this.prediction.facts();
+		DisputedSettings disputed = new DisputedSettings(this.setup);
+		Answer failover = disputed.applyTo(new FailoverAnswer(this).answer());
+		SafetyAnswers safety = new SafetyAnswers(this);
+		Map<Trait, Boolean> traits = Map.of(Trait.FAILS_OVER, failover.isGood(), Trait.NO_FAILOVER, failover.isBad(),
+				Trait.KEEPS_COMMITS, disputed.applyTo(safety.commitLoss()).isGood(), Trait.UNBOUNDED_LOSS,
+				safety.unboundedLoss().isPresent(), Trait.RESTORES, disputed.applyTo(safety.restore()).isGood(),
+				Trait.NO_RESTORE, safety.restore().isBad(), Trait.READS, servesReads(), Trait.POOLER,
+				!this.setup.pgbouncer().isEmpty(), Trait.PROXIES_UNKNOWN, this.layout.hidesProxies(),
+				Trait.STANDBY_CLUSTER,
+				this.setup.neighbours().stream().anyMatch((other) -> other.shared().isStandbyCluster()));
+		return (facts != null) ? new ExistingCluster(facts, this.prediction.maximumLag(),
+				traits.keySet().stream().filter(traits::get).collect(Collectors.toSet())) : null;
 	}
 
 	List<Answer> answers() {

@@ -97,7 +97,10 @@ record FailoverAnswer(Assessment cluster) {
 		Link link = this.cluster.wiring().blame().cause(weakest());
 		Message title = this.cluster.verdict(link.check()).check().title();
 		Answer answer = link.why().equals("majority")
-				? answer(Reply.NO, "because.dcs-with-leader", this.cluster.dcs(), link.to())
+				? answer(Reply.NO,
+						link.check().equals("etcd-too-few-members") ? "because.etcd-too-small"
+								: "because.dcs-with-leader",
+						this.cluster.dcs(), link.to())
 				: answer(Reply.NO, "because.link", title, link.reason());
 		if (state != State.BROKEN || (link.check().equals(Link.REJECTED) && link.state() != State.BROKEN)) {
 			answer = answer(Reply.UNKNOWN, link.check().matches("config-rejected|no-failover-candidate")

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+import dev.pghaadvisor.advice.fit.FactsCode;
 import dev.pghaadvisor.forecast.outage.ClusterFacts;
 import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.forecast.outage.Forecasts;
@@ -17,11 +18,6 @@ import dev.pghaadvisor.plan.settings.HaproxyTimers;
 import dev.pghaadvisor.plan.settings.KeepalivedTimers;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
-import dev.pghaadvisor.plan.shape.AddOns;
-import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Nodes;
-import dev.pghaadvisor.plan.shape.Placement;
-import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.review.config.Directive;
 import dev.pghaadvisor.review.config.Proxy;
@@ -84,7 +80,7 @@ public record Prediction(@Nullable ClusterFacts facts, long maximumLag, List<Bas
 		}
 
 		boolean v2 = setup.patroni().stream().anyMatch((file) -> file.at("etcd").isSet());
-		Shape shape = shape(layout.nodes((setup.size() > 0) ? 2 : 3), layout.vip().isPresent(), v2,
+		Shape shape = FactsCode.shape(layout.nodes((setup.size() > 0) ? 2 : 3), layout.vip().isPresent(), v2,
 				setup.members().stream().anyMatch((member) -> !member.promotable()));
 		boolean on = shared.isSynchronous();
 		Synchronous synchronous = new Synchronous(on,
@@ -92,13 +88,6 @@ public record Prediction(@Nullable ClusterFacts facts, long maximumLag, List<Bas
 				on && shared.at("synchronous_mode_strict").isOn(), shared.isQuorum());
 		return new Prediction(new ClusterFacts(shape, timers, synchronous, shared.at("failsafe_mode").isOn(),
 				keepalived, haproxy, Probes.USUAL, replicationTimeout(shared)), shared.maximumLag(), basis);
-	}
-
-	/** The platform only stands for etcd's API, whose keys expire differently. */
-	static Shape shape(Nodes nodes, boolean vip, boolean etcdV2, boolean reporting) {
-		return new Shape(nodes, vip ? ClientAccess.KEEPALIVED : ClientAccess.MULTI_HOST,
-				etcdV2 ? Platform.DEBIAN_12 : Platform.DEBIAN_13, Placement.TOGETHER,
-				new AddOns(AddOns.Pooler.NONE, AddOns.Backups.NONE, false, reporting));
 	}
 
 	private static KeepalivedTimers timers(VrrpInstance vip) {

@@ -86,7 +86,7 @@ public record Review(@Nullable Design design, List<Verdict> verdicts, List<Setup
 					.stream()
 					.map((one) -> new Cluster(one.setup().scope(), one.dcs(), one.answers(), Picture.of(one)))
 					.toList(),
-				patch, Fit.facts(first), first.unread());
+				patch, first.existing(), first.unread());
 	}
 
 	private static List<Message> notes(Assessment cluster, Patch patch) {

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Exhaustive
 class ChangedLineTests {
 
-	private static final List<Persona> PERSONAS = List.of(Persona.MONITORING, Persona.BRANCH_OFFICE, Persona.KIOSK,
+	static final List<Persona> PERSONAS = List.of(Persona.MONITORING, Persona.BRANCH_OFFICE, Persona.KIOSK,
 			Persona.WIKI, Persona.MARKETPLACE);
 
 	private static final Pattern CONFIG = Pattern
@@ -57,12 +57,18 @@ class ChangedLineTests {
 				.mapToObj((place) -> new Spot(cluster, path, place + 1));
 		}
 
-		/** What is wrong with the review of this mistake, or empty. */
-		String misjudged(Map<String, String> sound, Spot spot) {
+		Map<String, String> madeIn(Map<String, String> sound, Spot spot) {
 			List<String> lines = new ArrayList<>(sound.get(spot.path()).lines().toList());
 			lines.set(spot.line() - 1, this.from.matcher(lines.get(spot.line() - 1)).replaceFirst(this.to));
 			Map<String, String> files = new TreeMap<>(sound);
 			files.put(spot.path(), String.join("\n", lines) + "\n");
+			return files;
+		}
+
+		/** What is wrong with the review of this mistake, or empty. */
+		String misjudged(Map<String, String> sound, Spot spot) {
+			Map<String, String> files = madeIn(sound, spot);
+			List<String> lines = files.get(spot.path()).lines().toList();
 			Reading reading = Reviews.read(files);
 			Answer answer = reading.first().answers().get(0);
 			List<String> found = findings(reading);
@@ -91,10 +97,7 @@ class ChangedLineTests {
 		});
 		Random random = new Random(Long.getLong("advisor.seed", 162));
 		List<String> wrong = new ArrayList<>();
-		for (String row : Files.readAllLines(Path.of("src/test/resources/changed-lines.txt"))) {
-			if (row.isEmpty() || row.startsWith("#")) {
-				continue;
-			}
+		for (String row : rows()) {
 			Mistake mistake = Mistake.of(row);
 			List<Spot> spots = new ArrayList<>();
 			clusters.forEach((cluster, files) -> files
@@ -111,7 +114,26 @@ class ChangedLineTests {
 		assertThat(String.join("\n", wrong)).isEmpty();
 	}
 
-	private static Map<String, String> files(Persona persona) {
+	/** A cluster's files with the mistake of this row. */
+	static Map<String, String> changed(String row) {
+		Mistake mistake = Mistake.of(row);
+		return PERSONAS.stream().flatMap((persona) -> {
+			Map<String, String> sound = files(persona);
+			return sound.keySet()
+				.stream()
+				.flatMap((path) -> mistake.spots(persona, path, sound.get(path)))
+				.map((spot) -> mistake.madeIn(sound, spot));
+		}).findFirst().orElseThrow();
+	}
+
+	static List<String> rows() throws IOException {
+		return Files.readAllLines(Path.of("src/test/resources/changed-lines.txt"))
+			.stream()
+			.filter((row) -> !row.isEmpty() && !row.startsWith("#"))
+			.toList();
+	}
+
+	static Map<String, String> files(Persona persona) {
 		return persona.sample()
 			.with(Map.of("backups", "host"), Map.of())
 			.bundle()

@@ -87,7 +87,7 @@ class DisputedSettingsTests {
 				new Quote("db1/patroni.yml", 21, "synchronous_mode_strict: true"),
 				new Quote("db3/patroni.yml", 21, "synchronous_mode_strict: false"));
 		assertThat(Outlook.of(cluster(files)).dataLoss().key()).isEqualTo("outlook.unknown");
-		assertThat(Fit.facts(cluster(files)).has(Trait.KEEPS_COMMITS)).isFalse();
+		assertThat(cluster(files).existing().has(Trait.KEEPS_COMMITS)).isFalse();
 	}
 
 	@Test

@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.fit.FactsCode;
+import dev.pghaadvisor.advice.fit.Fit;
 import dev.pghaadvisor.forecast.outage.Forecasts;
 import dev.pghaadvisor.forecast.requirement.ExistingCluster;
 import dev.pghaadvisor.review.paste.Upload;

@@ -24,7 +24,7 @@ class FourAnswersTests {
 				Arguments.of("loses its majority", Reply.NO,
 						PATRONI.replace(",10.4.0.3:2379", "") + TWO
 								+ "ETCD_INITIAL_CLUSTER=a=http://10.4.0.1:2380,b=http://10.4.0.2:2380\n"),
-				Arguments.of("Without 10.4.0.9", Reply.NO,
+				Arguments.of("with the host “10.4.0.9”", Reply.NO,
 						PATRONI.replaceAll("hosts: .*", "host: 10.4.0.9:2379") + HAPROXY
 								+ "ETCD_INITIAL_CLUSTER=a=http://10.4.0.9:2380\n"),
 				Arguments.of("No replica can", Reply.NO,

@@ -40,7 +40,10 @@ class ReviewIT extends BrowserTest {
 				  window.fetch = (url, { body }) => new Promise(async () => done(await new Response(body).text()));
 				  form.requestSubmit();
 				})""");
-		assertThat(sent).asString().contains("more.txt", "auth_pass <hidden-3>", "nopreempt").doesNotContain(SECRET);
+		assertThat(sent).asString()
+			.contains("more.txt", "nopreempt")
+			.containsPattern("auth_pass x\\d+hidden")
+			.doesNotContain(SECRET);
 		assertThat(page.evaluate("(text) => document.getElementById('review').mask(text)",
 				"\"app\" \"%1$s\"\n10.4.0.1:5432:*:repl:%1$s\nETCD_USER=root:%1$s\n-----BEGIN KEY-----\n%1$s\n-----END KEY-----\nttl: 30"
 					.formatted(SECRET)))
@@ -60,6 +63,8 @@ class ReviewIT extends BrowserTest {
 					new FilePayload("postgresql.conf", "text/plain", "fsync = off\n".getBytes(StandardCharsets.UTF_8)));
 		page.getByText("Review the files").click();
 		page.locator(".risks summary").getByText("A crash can lose committed data").waitFor();
+		PlaywrightAssertions.assertThat(page.locator(".risks summary").getByText("postgresql.conf, line 1"))
+			.isVisible();
 		assertThat(page.locator("main").textContent()).contains("more.txt, line", "paste, line",
 				"postgresql.conf, line");
 		assertThat(page.evaluate("() => sessionStorage.length + localStorage.length")).isEqualTo(0);

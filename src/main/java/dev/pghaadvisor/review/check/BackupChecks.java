@@ -70,11 +70,14 @@ final class BackupChecks {
 				continue;
 			}
 			if (command.word().isEmpty()) {
-				verdict.found(Severity.OUTAGE, command.or(mode(setup, file)).line(), COMMAND);
+				verdict.because("cause.no-archive-command")
+					.found(Severity.OUTAGE, command.or(mode(setup, file)).line(), COMMAND);
 			}
 			else if (DOES_NOTHING.matcher(command.word()).matches()
 					|| (COPIES.matcher(command.word()).find() && !KEEPS.matcher(command.word()).find())) {
-				verdict.found(command.line(), COMMAND);
+				verdict.because(DOES_NOTHING.matcher(command.word()).matches() ? "cause.archive-discards"
+						: "cause.archive-overwrites")
+					.found(command.line(), COMMAND);
 			}
 		}
 	}

@@ -55,8 +55,9 @@ final class EtcdChecks {
 					: setup.etcdVoters().get(0);
 			String add = "etcdctl member add <name> --learner --peer-urls=<URL of the new member>\n# Start the new member, then:\netcdctl member promote <its ID>";
 			verdict.follow(add);
-			verdict.found((members < 3) ? Severity.OUTAGE : Severity.HYGIENE, line, (members < 3) ? add
-					: "# Remove the member from Patroni's hosts first.\netcdctl member remove <its ID>");
+			verdict.because((members < 3) ? "cause.etcd-few" : "cause.etcd-even")
+				.found((members < 3) ? Severity.OUTAGE : Severity.HYGIENE, line, (members < 3) ? add
+						: "# Remove the member from Patroni's hosts first.\netcdctl member remove <its ID>");
 		}
 	}
 
@@ -92,6 +93,12 @@ final class EtcdChecks {
 			boolean offByDefault = !versions.isBefore("etcd", 3, 4) && (!v3 || versions.isBefore("etcd", 3, 5));
 			if (off.isPresent()) {
 				verdict.found(off.get().at(flag).line(), write(off.get(), flag, "true"));
+			}
+			else if (setup.patroni().stream().noneMatch((file) -> file.at("etcd3").isSet()) && !versions.knows("etcd")
+					&& setup.list().isEmpty() && setup.etcd().stream().noneMatch((file) -> file.at(flag).isOn())) {
+				verdict.because("cause.etcd-v2")
+					.found(setup.etcd().stream().anyMatch(EtcdFile::isWhole) ? Impact.NO_WRITES : Impact.DOUBT,
+							client.etcd().line().keyOnly(), "etcd3:");
 			}
 			else if (!verdict.given(versions.knows("etcd"), Need.ETCD_VERSION)) {
 				return;

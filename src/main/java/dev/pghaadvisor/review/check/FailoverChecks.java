@@ -2,6 +2,7 @@ package dev.pghaadvisor.review.check;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -30,7 +31,13 @@ final class FailoverChecks {
 
 	private static void synchronous(Setup setup, Verdict verdict) {
 		Shared shared = setup.shared();
-		if (shared.isStandbyCluster() || !verdict.given(shared.knows("synchronous_mode"), Need.SHOW_CONFIG)) {
+		boolean misspelt = !shared.at("synchronous_mode").isSet() && shared.root()
+			.map()
+			.keySet()
+			.stream()
+			.anyMatch((key) -> Level.SHARED.meant(key).equals(Optional.of("synchronous_mode")));
+		if (shared.isStandbyCluster() || !verdict.given(shared.knows("synchronous_mode"), Need.SHOW_CONFIG)
+				|| !verdict.given(!misspelt, Need.CAUSE)) {
 			return;
 		}
 		if (!shared.isSynchronous()) {
@@ -46,7 +53,8 @@ final class FailoverChecks {
 				verdict.found((names.isSet() ? names : shared.at("synchronous_mode_strict")).line(),
 						"synchronous_mode: true");
 			}
-			if (shared.isSynchronous() && (commit.isOff() || commit.word().equals("local"))) {
+			// The check durability-off reports "off".
+			if (shared.isSynchronous() && verdict.given(!commit.isOff(), Need.CAUSE) && commit.word().equals("local")) {
 				verdict.found(commit.line(), Level.PARAMETERS.write("synchronous_commit: \"on\""));
 				verdict.repair(() -> PatroniEdits.postgresql(setup, file, "parameters/synchronous_commit", "on"));
 			}
@@ -124,8 +132,9 @@ final class FailoverChecks {
 		boolean blocks = shared.maximumLag() == 0;
 		if (blocks || (shared.maximumLag() >= 1L << 30
 				&& verdict.given(shared.knows("synchronous_mode"), Need.SHOW_CONFIG) && !shared.isSynchronous())) {
-			verdict.found(blocks ? Severity.OUTAGE : Severity.DATA_LOSS, blocks ? Impact.DOUBT : Impact.INTENT,
-					shared.at("maximum_lag_on_failover").line(), "maximum_lag_on_failover: 1048576");
+			verdict.because(blocks ? "cause.lag-zero" : "cause.lag-huge")
+				.found(blocks ? Severity.OUTAGE : Severity.DATA_LOSS, blocks ? Impact.DOUBT : Impact.INTENT,
+						shared.at("maximum_lag_on_failover").line(), "maximum_lag_on_failover: 1048576");
 			verdict.repair(() -> PatroniEdits.shared(setup, "maximum_lag_on_failover", 1 << 20));
 		}
 	}

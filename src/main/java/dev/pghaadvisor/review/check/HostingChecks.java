@@ -30,28 +30,29 @@ final class HostingChecks {
 			// A drop-in inherits the rest.
 			boolean whole = !file.fragment() && !file.hint().contains(".d/") && file.root().at("Unit").isPresent();
 			Entry kill = unit.at("killmode");
-			if (kill.isSet() ? !kill.word().matches("process|none") : whole) {
-				verdict.found(kill.or(unit).line(), "KillMode=process");
+			if (kill.isSet() ? !kill.line().text().matches(".*=\\s*(process|none)") : whole) {
+				verdict.because("cause.kill-mode").found(kill.or(unit).line(), "KillMode=process");
 			}
 			if (unit.at("killsignal").word().matches("(sig)?(kill|quit)|9|3")) {
-				verdict.found(unit.at("killsignal").line(), "KillSignal=SIGTERM");
+				verdict.because("cause.kill-signal").found(unit.at("killsignal").line(), "KillSignal=SIGTERM");
 			}
 			file.all("(requires|requisite|bindsto|partof) \\d+")
 				.stream()
 				.filter((needed) -> needed.word().matches(".*\\b(etcd|consul|zookeeper).*"))
-				.forEach((needed) -> verdict.found(needed.line(),
-						"Wants=" + needed.text().replaceAll("[^\\w.@ -].*", "")));
-			// PostgreSQL refuses to run as root, and Patroni never forks.
+				.forEach((needed) -> verdict.because("cause.requires-dcs")
+					.found(needed.line(), "Wants=" + needed.text().replaceAll("[^\\w.@ -].*", "")));
 			if (unit.at("user").isSet() ? unit.at("user").word().equals("root") : whole) {
-				verdict.found(Impact.DOUBT, unit.at("user").or(unit.at("execstart")).line().keyOnly(), "User=postgres");
+				verdict.because("cause.root")
+					.found(Impact.DOUBT, unit.at("user").or(unit.at("execstart")).line().keyOnly(), "User=postgres");
 			}
 			if (unit.at("type").word().equals("forking")) {
-				verdict.found(Impact.DOUBT, unit.at("type").line(), "Type=simple");
+				verdict.because("cause.forking").found(Impact.DOUBT, unit.at("type").line(), "Type=simple");
 			}
 			if (unit.at("privatedevices").isOn() && setup.patroni()
 				.stream()
 				.anyMatch((one) -> one.at("watchdog/mode").word().startsWith("require"))) {
-				verdict.found(Impact.DOUBT, unit.at("privatedevices").line(), "PrivateDevices=no");
+				verdict.because("cause.private-devices")
+					.found(Impact.DOUBT, unit.at("privatedevices").line(), "PrivateDevices=no");
 			}
 		}
 	}

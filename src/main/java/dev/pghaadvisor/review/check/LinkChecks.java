@@ -29,7 +29,10 @@ final class LinkChecks {
 							: Level.PARAMETERS
 								.write("ssl: \"on\"\n    ssl_cert_file: <certificate>\n    ssl_key_file: <key>")),
 			check("vip-check-cannot-pass", Need.SCRIPT, ""), check("replication-login-fails", Need.PATRONI, ""),
-			check("address-conflict", Need.PATRONI, ""), check("dcs-unreachable", Need.PATRONI, ""),
+			check("address-conflict", Need.PATRONI, ""),
+			check("dcs-unreachable", Need.PATRONI,
+					(setup, link) -> link.caller().shown().contains(":2380")
+							? link.caller().shown().replace(":2380", ":2379") : ""),
 			check("dcs-no-majority", Need.DCS_SERVERS, ""), check("etcd-peer-unreachable", Need.ETCD, ""));
 
 	private LinkChecks() {

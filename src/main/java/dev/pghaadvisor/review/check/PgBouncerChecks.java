@@ -76,12 +76,14 @@ final class PgBouncerChecks {
 							proxy.servers().stream().map((server) -> server.option("maxconn")))
 					.flatMap((limits) -> limits))
 				.filter((limit) -> limit.number(0) > 0 && limit.number(0) <= most / 2.0)
-				.forEach((limit) -> verdict.found(limit.line(), "maxconn " + (most - RESERVED)));
+				.forEach((limit) -> verdict.because("cause.low-maxconn")
+					.found(limit.line(), "maxconn " + (most - RESERVED)));
 		}
 		for (PgBouncerFile file : setup.pgbouncer()) {
 			if (verdict.given(file.isWhole(), Need.PGBOUNCER) && file.connections() > most - SUPERUSERS) {
-				verdict.found(file.settings().at("default_pool_size").or(file.settings()).line(),
-						"default_pool_size = " + Math.max(1, (most - RESERVED) / file.databases().size()));
+				verdict.because("cause.large-pools")
+					.found(file.settings().at("default_pool_size").or(file.settings()).line(),
+							"default_pool_size = " + Math.max(1, (most - RESERVED) / file.databases().size()));
 			}
 		}
 	}

@@ -43,8 +43,9 @@ final class PostgresChecks {
 			for (String name : List.of("fsync", "full_page_writes", "synchronous_commit")) {
 				Entry setting = setup.postgresql(file, "parameters/" + name);
 				if (setting.isOff()) {
-					verdict.found(setting.line(), setting.line().text().contains("=") ? name + " = on"
-							: Level.PARAMETERS.write(name + ": \"on\""));
+					verdict.because(name.equals("synchronous_commit") ? "cause.commit-unflushed" : "cause.pages-torn")
+						.found(setting.line(), setting.line().text().contains("=") ? name + " = on"
+								: Level.PARAMETERS.write(name + ": \"on\""));
 					verdict.repair(() -> PatroniEdits.postgresql(setup, file, "parameters/" + name, "on"));
 				}
 			}

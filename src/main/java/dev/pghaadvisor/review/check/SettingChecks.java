@@ -249,9 +249,8 @@ final class SettingChecks {
 		if (level.word().equals("minimal")) {
 			verdict.found(Severity.HYGIENE, level.line(), "patronictl edit-config -p wal_level=replica");
 		}
-		boolean peerPort = setup.etcd()
-			.stream()
-			.noneMatch((file) -> file.at("listen-client-urls").text().contains(":2380"));
+		// With etcd's own files, the link shows a wrong port.
+		boolean peerPort = setup.etcd().stream().noneMatch((file) -> file.at("listen-client-urls").isSet());
 		for (PatroniFile file : setup.patroni()) {
 			Entry endpoints = file.etcdEndpoints();
 			List<Address> all = endpoints.addresses();
@@ -267,6 +266,7 @@ final class SettingChecks {
 		String corrected = switch (link.why()) {
 			case "mask" -> line.replaceFirst("(\\s[\\d.]{7,})(?=\\s)", "$1/32")
 				.replaceFirst("(\\s\\w*:\\w*:[\\w:]*)(?=\\s)", "$1/128");
+			case "no-unit" -> line.replaceAll("((?:inter|connect|check) +\\d\\d?)(?= |$)", "$1s");
 			case "listen-url" -> line.replaceAll("://(?!localhost)[a-zA-Z][\\w.-]*", "://<this host's IP address>");
 			case "timers" -> setup.etcd()
 				.stream()
@@ -281,7 +281,7 @@ final class SettingChecks {
 								? unit.group(1).toUpperCase(Locale.ROOT).replace('K', 'k') + "B" : unit.group())
 					: line.replaceFirst("on-marked-down \\S+", "on-marked-down shutdown-sessions");
 		};
-		return (corrected.equals(line) || line.contains("…")) ? "" : corrected;
+		return ((corrected.equals(line) && !link.why().equals("comment")) || line.contains("…")) ? "" : corrected;
 	}
 
 	/** Keeps the election timeout if it can, because that decides the outage. */

@@ -67,18 +67,18 @@ final class StandbyChecks {
 						.stream()
 						.anyMatch((member) -> Set.of("", port).contains(member.address().port()))
 					&& source.size() != 1 && (source.etcdMembers() != 1 || source.members().size() > 1)) {
-				verdict.found(host.line(),
-						"patronictl edit-config -s 'standby_cluster.host=<all members of the source, with commas>'");
+				verdict.because("cause.one-source")
+					.found(host.line(),
+							"patronictl edit-config -s 'standby_cluster.host=<all members of the source, with commas>'");
 			}
 			for (PatroniFile own : setup.patroni()) {
 				if (source.patroni().stream().anyMatch((other) -> sharesKeys(own, other))) {
-					verdict.found(Severity.DATA_LOSS, own.at("scope").line(),
-							"scope: <another name than the source's>");
+					verdict.because("cause.same-scope")
+						.found(Severity.DATA_LOSS, own.at("scope").line(), "scope: <another name than the source's>");
 				}
-				// The source would take this member for its synchronous standby.
 				if (source.shared().isSynchronous() && source.memberHosts().contains(own.at("name").word())) {
-					verdict.found(Severity.DATA_LOSS, own.at("name").line(),
-							"name: <a name that the source doesn't use>");
+					verdict.because("cause.same-name")
+						.found(Severity.DATA_LOSS, own.at("name").line(), "name: <a name that the source doesn't use>");
 				}
 			}
 		}

@@ -48,13 +48,14 @@ public final class Verdict {
 
 	private boolean applies = true;
 
+	private Message cause = Message.NONE;
+
 	/**
 	 * Where a check fired. It keeps nothing that might be a secret.
 	 *
 	 * @param text the line as it may be shown
 	 * @param corrected the lines to write instead, or the command to run
-	 * @param why how a link's two ends disagree, or {@link Message#NONE} for other
-	 * findings
+	 * @param why which of the check's causes was found, or {@link Message#NONE}
 	 * @param against the line at the link's other end, if there is one
 	 */
 	public record Place(Severity severity, Impact impact, String file, int line, String text, String corrected,
@@ -64,6 +65,12 @@ public final class Verdict {
 	Verdict(ConfigCheck check, Wiring wiring) {
 		this.check = check;
 		this.wiring = wiring;
+	}
+
+	/** Names the cause of the next finding, for a check that has several. */
+	Verdict because(String key) {
+		this.cause = Message.of(key);
+		return this;
 	}
 
 	void found(Line line, String corrected) {
@@ -81,9 +88,10 @@ public final class Verdict {
 
 	void found(Severity severity, Impact impact, Line line, String corrected) {
 		if (given(severity == Severity.SECURITY || !this.wiring.blame().isRejected(line), Need.CAUSE)) {
-			add(line, new Place(severity, impact, line.file(), line.number(), line.shown(), corrected, Message.NONE,
+			add(line, new Place(severity, impact, line.file(), line.number(), line.shown(), corrected, this.cause,
 					List.of()));
 		}
+		this.cause = Message.NONE;
 	}
 
 	private void add(Line line, Place place) {
@@ -172,7 +180,7 @@ public final class Verdict {
 	/** The first finding with this impact, apart from links, which the model judges. */
 	public Optional<Place> causing(Impact impact) {
 		return places().stream()
-			.filter((place) -> place.impact() == impact && place.why().equals(Message.NONE))
+			.filter((place) -> place.impact() == impact && !place.why().key().startsWith("link."))
 			.findFirst();
 	}
 
@@ -232,7 +240,7 @@ public final class Verdict {
 			.collect(Collectors.groupingBy(Place::corrected, LinkedHashMap::new, Collectors.toList()));
 	}
 
-	/** How the links' ends disagree, each way once. */
+	/** The causes that were found, each once. */
 	public List<Message> reasons() {
 		return places().stream().map(Place::why).filter((why) -> !why.equals(Message.NONE)).distinct().toList();
 	}

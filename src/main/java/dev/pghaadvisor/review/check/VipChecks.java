@@ -57,20 +57,22 @@ final class VipChecks {
 		for (VrrpInstance instance : verdict.given(setup.vrrp(), Need.KEEPALIVED)) {
 			if (instance.tracked().isEmpty() && instance.undefined().isEmpty() && !instance.otherChecks()
 					&& verdict.given(!instance.fragment(), Need.KEEPALIVED)) {
-				verdict.found(instance.block().get("track_script").or(instance.block().directive()).line(), tracking);
+				verdict.because("cause.untracked")
+					.found(instance.block().get("track_script").or(instance.block().directive()).line(), tracking);
 			}
 			for (VrrpInstance.Tracked tracked : instance.tracked()) {
 				String command = String.join(" ", tracked.command().words());
-				// Since 2.0, Keepalived runs the command without a shell.
 				if (command.matches(".*([|>]|&&).*") && !command.matches(".*sh -\\w?c .*")
 						&& !setup.versions().isBefore("keepalived", 2)) {
-					verdict.found(tracked.command().line(), "script \"/etc/keepalived/check.sh\"");
+					verdict.because("cause.no-shell")
+						.found(tracked.command().line(), "script \"/etc/keepalived/check.sh\"");
 				}
 				else if (tracked.script().tests() == CheckScript.Tests.NOTHING) {
-					verdict.found(tracked.script().line(),
-							(tracked.script().line() == tracked.command().line())
-									? "script \"/usr/bin/curl -fsS -m 2.8 -o /dev/null <the same URL>\""
-									: "exec /usr/bin/curl -fsS -m 2.8 -o /dev/null <the same URL>");
+					verdict.because("cause.always-passes")
+						.found(tracked.script().line(),
+								(tracked.script().line() == tracked.command().line())
+										? "script \"/usr/bin/curl -fsS -m 2.8 -o /dev/null <the same URL>\""
+										: "exec /usr/bin/curl -fsS -m 2.8 -o /dev/null <the same URL>");
 				}
 				verdict.given(tracked.script().tests() != CheckScript.Tests.UNKNOWN, Need.SCRIPT);
 			}
@@ -84,12 +86,12 @@ final class VipChecks {
 				Directive user = tracked.user().or(globals.user());
 				if (globals.security().isPresent() && !user.isPresent()
 						&& verdict.given(!instance.fragment(), Need.KEEPALIVED)) {
-					verdict.found(globals.security().line(), "script_user <an existing user>");
+					verdict.because("cause.no-script-user")
+						.found(globals.security().line(), "script_user <an existing user>");
 				}
-				// Only root and the process's own user can signal it.
 				if (user.word(1).matches("nobody|keepalived(_script)?")
 						&& tracked.script().line().text().matches(".*\\b(killall|pkill) -0 .*")) {
-					verdict.found(user.line(), "script \"/usr/bin/pgrep -x <program>\"");
+					verdict.because("cause.cannot-signal").found(user.line(), "script \"/usr/bin/pgrep -x <program>\"");
 				}
 			}
 		}
@@ -126,7 +128,7 @@ final class VipChecks {
 	}
 
 	private static void unreachable(Setup setup, Verdict verdict) {
-		verdict.follow((link) -> !link.why().equals("address") ? "" : switch (link.program()) {
+		verdict.follow((link) -> !link.why().endsWith("address") ? "" : switch (link.program()) {
 			case PGBOUNCER -> "listen_addr = *";
 			case HAPROXY -> link.caller().shown().replaceFirst("\\S*(:\\d+)", "*$1");
 			default -> "# Patroni then logs in from 127.0.0.1, so pg_hba must admit that.\n"
@@ -137,7 +139,7 @@ final class VipChecks {
 				.get("no_accept")
 				.or(instance.block().has("accept") ? Directive.ABSENT : instance.globals().strict());
 			if (drops.isPresent() && !instance.isOwner() && !drops.word(1).matches("off|false|no")) {
-				verdict.found(drops.line(), "# " + drops.word(0));
+				verdict.because("cause.drops-traffic").found(drops.line(), "# " + drops.word(0));
 				verdict.repair(() -> Change.of(Edit.commentOut(drops.line())));
 			}
 		}

@@ -52,7 +52,11 @@ record ClusterFiles(List<PatroniFile> patroni, List<Part> parts) {
 			.collect(Collectors.toSet());
 		Companions companions = new Companions(all(Companions.HbaFile.class), all(IniFile.class), all(VipManager.class),
 				unread, damaged,
-				this.parts.stream().filter((part) -> !(part.value() instanceof Service)).map(Part::passage).toList());
+				this.parts.stream()
+					.filter((part) -> !(part.value() instanceof Service) || part.passage().isEnvironment())
+					.map(Part::passage)
+					.distinct()
+					.toList());
 		return new Setup(this.patroni, shared(changed), last(all(MemberList.class)), all(EtcdFile.class), voters(),
 				all(HaproxyFile.class), vrrp, all(CheckScript.class), all(PgBouncerFile.class), variables,
 				all(Line.class), versions(stated, companions), companions, List.of());

@@ -95,7 +95,7 @@ public record Entry(Line line, String text, boolean quoted, Map<String, Entry> m
 				&& (!this.text.equals(other.text) || this.text.matches("<hidden(-sample)?>|[*]+"));
 	}
 
-	/** The browser numbers the secrets that it hides, so those can be compared. */
+	/** The browser numbers the weak passwords that it hides, so those can be compared. */
 	public static boolean isPlaceholder(String text) {
 		return text.matches("(?s)(?!<hidden(-sample)?-\\d+>)<.*>|[*]+|[$][A-Z_\\d]+|[$][{(].*|[{].*[}]|%.*%");
 	}

@@ -22,10 +22,11 @@ import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.events.MappingStartEvent;
 import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.events.ScalarEvent;
+import org.yaml.snakeyaml.parser.ParserException;
 
 /**
- * Builds entries from the YAML parser's events. No objects are constructed, so tags have
- * no effect, and an alias shares its anchor's entry instead of multiplying it.
+ * Builds entries from the YAML parser's events. No objects are constructed, and an alias
+ * shares its anchor's entry instead of multiplying it.
  */
 final class EntryReader {
 
@@ -36,16 +37,22 @@ final class EntryReader {
 
 	private static final Set<String> NULL = Set.of("~", "null", "Null", "NULL");
 
+	/** Patroni's parser refuses any other tag, but Compose and etcd accept them. */
+	private static final String KNOWN_TAG = "!|tag:yaml.org,2002:(str|int|float|bool|null|map|seq|binary|timestamp)";
+
 	private final Passage passage;
 
 	private final Iterator<Event> events;
 
 	private final Map<String, Entry> anchors = new HashMap<>();
 
+	private final boolean refusesTags;
+
 	private int merges;
 
 	EntryReader(Passage passage) {
 		this.passage = passage;
+		this.refusesTags = passage.isPatronisYaml();
 		LoaderOptions limits = new LoaderOptions();
 		limits.setCodePointLimit(Integer.MAX_VALUE);
 		// The next file can start with comments of its own kind.
@@ -82,6 +89,11 @@ final class EntryReader {
 	}
 
 	private Entry entry(NodeEvent start, Line line, int depth) {
+		String tag = (start instanceof ScalarEvent scalar) ? scalar.getTag() : null;
+		boolean undefined = start instanceof AliasEvent && !this.anchors.containsKey(start.getAnchor());
+		if ((undefined && !this.passage.fragment()) || (tag != null && !tag.matches(KNOWN_TAG) && this.refusesTags)) {
+			throw new ParserException(null, null, "Unknown alias or tag", start.getStartMark());
+		}
 		if (start instanceof AliasEvent) {
 			return this.anchors.getOrDefault(start.getAnchor(), Entry.ABSENT);
 		}

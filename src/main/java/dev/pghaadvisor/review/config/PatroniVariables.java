@@ -26,7 +26,8 @@ final class PatroniVariables {
 			Pattern.compile("patroni_restapi_(listen|connect_address|certfile|verify_client|allowlist\\w*)"),
 			"restapi/$1", Pattern.compile("patroni_postgresql_(listen|connect_address|data_dir|config_dir|bin_dir)"),
 			"postgresql/$1",
-			Pattern.compile("patroni_(etcd3?|consul|zookeeper|exhibitor|kubernetes|raft|citus)_(\\w+)"), "$1/$2");
+			Pattern.compile("patroni_(etcd3?|consul|zookeeper|exhibitor|kubernetes|raft|citus)_(\\w+)"), "$1/$2",
+			Pattern.compile("pgpassword"), "pgpassword");
 
 	/** The settings that a container's entry point usually fills in. */
 	private static final List<String> FILLED_IN = List.of("name", "scope", "restapi/listen", "restapi/connect_address",
@@ -63,9 +64,9 @@ final class PatroniVariables {
 			members.add(applied(file.orElse(new PatroniFile(Entry.of(service.line(), ""), true)), service));
 		}
 		members.addAll(0, unused.values());
-		Part.values(parts, Service.class)
+		Part.values(parts.stream().filter((part) -> part.passage().isPatronisEnvironment()).toList(), Service.class)
 			.stream()
-			.filter((service) -> service.name().isEmpty() && !isMember(service, files) && !settings(service).isEmpty())
+			.filter((service) -> !isMember(service, files) && !settings(service).isEmpty())
 			.forEach((service) -> applyToNearest(members, service));
 		return members;
 	}
@@ -186,7 +187,8 @@ final class PatroniVariables {
 		boolean spilo = service.runs("spilo");
 		service.variables().forEach((variable, value) -> {
 			String name = variable.toLowerCase(Locale.ROOT);
-			String own = spilo ? name.replaceFirst("^(?=scope|etcd|consul|zookeeper)", "patroni_")
+			// Spilo starts Patroni without PGPASSWORD.
+			String own = spilo ? name.replaceFirst("^(?=scope|etcd|consul|zookeeper|pgpassword$)", "patroni_")
 				.replace("pgpassword_superuser", "patroni_superuser_password")
 				.replace("pgpassword_standby", "patroni_replication_password") : name;
 			PATHS.forEach((pattern, path) -> {

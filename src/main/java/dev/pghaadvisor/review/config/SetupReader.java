@@ -39,7 +39,7 @@ public final class SetupReader {
 	private static final Pattern STARTS_PATRONI = Pattern
 		.compile("\\s*+ExecStart ?= ?(?:\\S*python\\S* )?(?:\\S*/)?patroni(?:[.]py)?(?: |$)");
 
-	private static final Pattern ASSIGNMENT = Pattern.compile("\\s+[a-z_.]{1,60}(?: ?=.*|:[^\\s/].*)");
+	private static final Pattern ASSIGNMENT = Pattern.compile("\\s*+[a-z_.]{1,60}3?(?: ?=.*|:[^\\s/].*)");
 
 	private final List<Recognised> recognised = new ArrayList<>();
 
@@ -291,10 +291,7 @@ public final class SetupReader {
 			.stream()
 			.filter((line) -> ASSIGNMENT.matcher(line.text()).matches())
 			.findFirst();
-		boolean patronis = passage.code()
-			.stream()
-			.anyMatch((line) -> line.text().matches("(scope|restapi|bootstrap|postgresql|ttl|loop_wait|etcd3?):.*"));
-		if (!patronis || (passage.fragment() && assignment.isEmpty())) {
+		if (!passage.isPatronisYaml() || (passage.fragment() && assignment.isEmpty())) {
 			return skip("note.invalid", passage, problem);
 		}
 		// The parser only stops at the key after a stray line.

@@ -29,7 +29,7 @@ final class SafeLines {
 	static boolean asChanged(String text) {
 		// The name of this setting is no secret.
 		String code = text.strip().replaceFirst("(?i)^(?:VIP_)?trigger.key", "");
-		return text.length() < LONGEST && !text.contains("<hidden") && !code.matches(".*([{].*,|-send).*")
+		return text.length() < LONGEST && !text.matches("(?i).*[<\\d]hidden.*") && !code.matches(".*([{].*,|-send).*")
 				&& Line.NONE.with(code).shown().equals(code);
 	}
 

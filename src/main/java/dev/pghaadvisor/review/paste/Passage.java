@@ -31,6 +31,21 @@ public record Passage(Kind kind, String hint, List<Line> lines, boolean fragment
 				&& line.number() <= this.lines.getLast().number();
 	}
 
+	public boolean isEnvironment() {
+		return this.kind == Kind.VARIABLES || this.kind == Kind.UNIT;
+	}
+
+	public boolean isPatronisEnvironment() {
+		return isEnvironment() && (this.hint.contains("patroni") || code().stream()
+			.anyMatch((line) -> line.text().contains("PATRONI_")
+					|| line.text().matches("ExecStart=\\S*(python\\S* \\S*)?patroni .*")));
+	}
+
+	public boolean isPatronisYaml() {
+		return this.lines.stream()
+			.anyMatch((line) -> line.text().matches("(scope|restapi|bootstrap|postgresql|ttl|loop_wait|etcd3?):.*"));
+	}
+
 	/** The lines that are neither blank nor comments. */
 	public List<Line> code() {
 		return this.lines.stream().filter((line) -> Markup.isCode(line.text())).toList();

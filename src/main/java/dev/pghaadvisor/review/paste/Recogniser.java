@@ -103,6 +103,11 @@ final class Recogniser {
 
 	/** In a file of its own, the lines before the first recognised one count too. */
 	private static Passage.@Nullable Kind byName(Line first, List<String> texts) {
+		if (first.file().contains("patroni")
+				&& texts.stream().filter(Markup::isCode).allMatch((text) -> text.matches("[A-Z_\\d]+=.*"))
+				&& texts.stream().anyMatch((text) -> text.startsWith("PGPASSWORD="))) {
+			return Passage.Kind.VARIABLES;
+		}
 		if (!first.isFromFile()) {
 			return null;
 		}
@@ -265,7 +270,8 @@ final class Recogniser {
 		// file.
 		List<Line> marks = (this.kind != null) ? List.of() : this.lines.stream()
 			.filter((line) -> Markup.isOmission(line.text()) || Markup.isTemplate(line) || line.text().equals(".")
-					|| (next == Passage.Kind.YAML && line.isFromFile() && KEY.matcher(line.text()).lookingAt()))
+					|| (next == Passage.Kind.YAML && line.isFromFile() && line.text().matches("[\\w.-]{1,60} ?:.*"))
+					|| (next == Passage.Kind.VARIABLES && line.text().matches("PGPASSWORD=\\S+")))
 			.toList();
 		cut(this.lines.size());
 		this.lines.addAll(marks);

@@ -22,10 +22,12 @@ import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.paste.Line;
+import dev.pghaadvisor.review.paste.Passage;
 import dev.pghaadvisor.review.path.Link.Lane;
 import dev.pghaadvisor.review.path.Link.Program;
 import dev.pghaadvisor.review.path.Link.State;
 import dev.pghaadvisor.review.syntax.EtcdSyntax;
+import dev.pghaadvisor.review.syntax.SystemdSyntax;
 
 /** The DCS's servers, the links to and between them, and their majority. */
 final class Dcs {
@@ -264,8 +266,13 @@ final class Dcs {
 		return (onPort.isEmpty() ? all : onPort).stream().anyMatch((url) -> !url.startsWith(tls ? "http:" : "https:"));
 	}
 
-	private static Link starts(EtcdFile file, String host) {
-		return Link.to(Lane.LOCK, Program.DCS, host, EtcdSyntax.flaws(file).stream());
+	private Link starts(EtcdFile file, String host) {
+		Stream<Passage> own = this.setup.companions()
+			.passages()
+			.stream()
+			.filter((one) -> one.has(file.settings().line()));
+		return Link.to(Lane.LOCK, Program.DCS, host,
+				Stream.concat(own.flatMap(SystemdSyntax::flaws), EtcdSyntax.flaws(file).stream()));
 	}
 
 	private Link peer(Server server) {

@@ -104,6 +104,10 @@ public record Link(Lane lane, Program program, String check, String from, String
 				? calledAt(this.listener).with(this.state, this.why, this.caller, this.need) : this;
 	}
 
+	Link because(String reason) {
+		return with(this.state, reason, this.listener, this.need);
+	}
+
 	Link confirmedBy(Line other) {
 		return (this.state == State.SOUND) ? with(State.SOUND, "", other, this.need) : this;
 	}

@@ -204,14 +204,20 @@ final class Logins {
 
 	/** Only the first leader creates the role, so all members need the same login. */
 	private Link compared(Member replica, Member leader, String key) {
-		Entry own = replica.file().login("replication").at(key);
 		Entry other = leader.file().login("replication").at(key);
+		// libpq prefers this variable to the password file that Patroni writes.
+		Entry variable = key.equals("password") ? replica.file().at("pgpassword") : Entry.ABSENT;
+		Entry own = variable.isSet() ? variable : replica.file().login("replication").at(key);
 		// The finding is at the member that differs from most.
 		boolean odd = own.contradicts(replica.like().login("replication").at(key));
 		Link link = Link
 			.of(Lane.REPLICATION, Program.POSTGRESQL, LOGIN, leader.name(),
 					(odd ? own : other).line().with(key + ": …"))
 			.from(replica);
+		if (variable.contradicts(other)) {
+			return link.calledAt(variable.line().with("PGPASSWORD=…"))
+				.faulty(!this.setup.streams(), "pgpassword", Line.NONE);
+		}
 		if (own.contradicts(other)) {
 			return link.faulty(!this.setup.streams(), "login", (odd ? other : own).line().with(key + ": …"));
 		}

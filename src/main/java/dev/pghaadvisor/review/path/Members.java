@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,6 +18,7 @@ import dev.pghaadvisor.review.config.Majority;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Proxy;
 import dev.pghaadvisor.review.config.Setup;
+import dev.pghaadvisor.review.paste.Line;
 
 /**
  * Finds the database hosts in Patroni's files, in its list and among HAProxy's servers.
@@ -135,6 +137,18 @@ final class Members {
 
 	Optional<Member> at(Address address) {
 		return this.all.stream().filter((member) -> !address.isLoopback() && member.isAt(address)).findFirst();
+	}
+
+	/** The member in whose folder a line is, or on whose host it was collected. */
+	Optional<Member> owning(Line line) {
+		List<Member> sent = this.all.stream().filter((one) -> one.own() != NO_FILE).toList();
+		// The last bit only compares the files' names.
+		ToIntFunction<Member> rank = (one) -> one.own().root().line().file().equals(line.file()) ? 0
+				: line.closeness(one.own().root().line()) / 2;
+		return sent.stream()
+			.filter((one) -> (sent.size() == 1) ? one.has(line)
+					: sent.stream().allMatch((other) -> other == one || rank.applyAsInt(other) < rank.applyAsInt(one)))
+			.findFirst();
 	}
 
 	/** The server with a member's address, or else the one with its name. */

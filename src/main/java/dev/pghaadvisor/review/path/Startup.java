@@ -25,6 +25,7 @@ import dev.pghaadvisor.review.syntax.KeepalivedSyntax;
 import dev.pghaadvisor.review.syntax.PostgresSyntax;
 import dev.pghaadvisor.review.syntax.ScriptSyntax;
 import dev.pghaadvisor.review.syntax.SettingSyntax;
+import dev.pghaadvisor.review.syntax.SystemdSyntax;
 
 /** Whether each program accepts its files, and whether the review understands them. */
 final class Startup {
@@ -111,6 +112,11 @@ final class Startup {
 				flaws.add(certainIf(own && (conf.hint().contains(".auto.") || !managed.isSet()), flaw));
 			}
 		}
+		List<Passage> units = companions.passages().stream().filter(Passage::isPatronisEnvironment).toList();
+		units.stream()
+			.filter((unit) -> !isAnothers(file, unit.first(), units.size()))
+			.flatMap(SystemdSyntax::flaws)
+			.forEach(flaws::add);
 		return Link.to(Lane.REPLICATION, Program.POSTGRESQL, member.name(), flaws.stream());
 	}
 

@@ -137,7 +137,8 @@ record Vips(Setup setup, Members members, Databases databases) {
 		if (!api && script.tests() != Tests.LEADER && script.tests() != Tests.ROLE_IN_JSON) {
 			return Stream.empty();
 		}
-		Optional<Member> host = this.members.at(Address.of(instance.source().last()));
+		Optional<Member> host = this.members.at(Address.of(instance.source().last()))
+			.or(() -> this.members.owning(instance.block().directive().line()));
 		Optional<Member> asked = this.members.at(url);
 		Link whole = Link.of(lane, Program.API, id, "", script.line());
 		if ((script.path() == RestPath.NOBODY && script.tests() == Tests.UNKNOWN)
@@ -147,25 +148,30 @@ record Vips(Setup setup, Members members, Databases databases) {
 		if (vips.contains(url.host())) {
 			return Stream.of(whole.broken("vip", this.setup.vipLine(url.host())));
 		}
+		List<CheckScript> others = instances.stream()
+			.filter(instance::isPeerOf)
+			.flatMap((peer) -> peer.tracked().stream().limit(Members.MOST).map(VrrpInstance.Tracked::script))
+			.filter((other) -> !other.line().equals(script.line()))
+			.toList();
 		if (this.setup.isDirect() && url.isIp() && !url.isLoopback()) {
 			// One script file can stand for the scripts of all hosts.
 			boolean inline = script.line() == tracked.command().line();
 			if (host.filter((own) -> own.address().isIp() && !own.isAt(url)).isPresent()
 					&& (inline || this.setup.scripts().size() >= instances.size())) {
-				return Stream.of(whole.broken("other-host", instance.source().line()));
+				return Stream.of(whole.broken("other-host", instance.source().line().or(host.get().advertised())));
 			}
-			Optional<CheckScript> copy = instances.stream()
-				.filter(instance::isPeerOf)
-				.flatMap((peer) -> peer.tracked().stream().limit(Members.MOST).map(VrrpInstance.Tracked::script))
-				.filter((other) -> !other.line().equals(script.line()) && other.address().equals(url))
-				.findFirst();
+			Optional<CheckScript> copy = others.stream().filter((other) -> other.address().equals(url)).findFirst();
 			if (copy.isPresent() && host.filter((own) -> own.isAt(url)).isEmpty()) {
 				return Stream.of(whole.broken("other-host", copy.get().line()));
 			}
 		}
+		// A member that another host's check asks by its address runs that check.
 		return asked.or(() -> host)
 			.map(Stream::of)
-			.orElseGet(() -> this.members.all().stream().filter((member) -> !url.isIp() || url.isLoopback()))
+			.orElseGet(() -> this.members.all()
+				.stream()
+				.filter((member) -> (!url.isIp() || url.isLoopback()) && others.stream()
+					.noneMatch((other) -> !other.address().isLoopback() && member.isAt(other.address()))))
 			.map((member) -> member.answer(Link.of(lane, Program.API, id, member.name(), script.line()), url,
 					script.usesTls(), script.hasCertificate(), vips));
 	}

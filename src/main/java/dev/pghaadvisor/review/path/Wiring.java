@@ -57,6 +57,7 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 					new Replication(setup, members, logins).links(), dcs.links(), new Backups(setup, members).links())
 			.flatMap(List::stream)
 			.filter((link) -> link != Link.NONE)
+			.map((link) -> isMisled(link, setup) ? link.because("ignored-address") : link)
 			.map(fair)
 			.collect(Collectors.toCollection(ArrayList::new));
 		List<Member> all = members.all();
@@ -125,6 +126,14 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 			.thenComparing((link) -> !link.isUnclear()));
 		return new Wiring(all, links, losses, Link.all(needed.stream()),
 				new Blame(setup.companions().passages(), links));
+	}
+
+	/** Returns whether listen_addresses suggests an address that listen lacks. */
+	private static boolean isMisled(Link link, Setup setup) {
+		return link.why().equals("address") && setup.patroni()
+			.stream()
+			.anyMatch((file) -> link.lines().contains(file.at("postgresql/listen").line())
+					&& setup.postgresql(file, "parameters/listen_addresses").isSet());
 	}
 
 	/** Without an entry point, applications connect to each member themselves. */

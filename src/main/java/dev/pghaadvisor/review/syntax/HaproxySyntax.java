@@ -70,8 +70,12 @@ public final class HaproxySyntax {
 		if (statement.hasOpenQuote("#")) {
 			return Optional.of(new Flaw(line, "quote", true));
 		}
-		Optional<Flaw> flaw = GRAMMAR.judge((section == file.global()) ? "global" : section.header().word(0),
-				String.join(" ", statement.words()), line);
+		String text = String.join(" ", statement.words());
+		Optional<Flaw> flaw = GRAMMAR
+			.judge((section == file.global()) ? "global" : section.header().word(0), text, line)
+			.map((one) -> (!one.certain()
+					&& text.matches("(timeout (connect|check)|.* (fast|down)?inter) \\d\\d?( .*)?"))
+							? new Flaw(line, "no-unit", false) : one);
 		if (flaw.isPresent() && keywords(statement).anyMatch(GRAMMAR::isTypo)) {
 			return Optional.of(new Flaw(line, "keyword", line.isFromFile()));
 		}

@@ -9,13 +9,13 @@ import java.util.Set;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.fit.FactsCode;
 import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.request.RequestVersion;
-import dev.pghaadvisor.review.FactsCode;
 import dev.pghaadvisor.web.input.AssumptionForm;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;

@@ -1,8 +1,8 @@
 /**
  * Shows generated files with their explanations, both in previews and in stored reports.
  */
-@ApplicationModule(allowedDependencies = { "text", "component", "review", "questionnaire", "rules", "plan", "forecast",
-		"advice", "bundle", "request", "report", "web.server", "web.input" })
+@ApplicationModule(allowedDependencies = { "text", "component", "questionnaire", "rules", "plan", "forecast", "advice",
+		"bundle", "request", "report", "web.server", "web.input" })
 @NullMarked
 package dev.pghaadvisor.web.files;
 

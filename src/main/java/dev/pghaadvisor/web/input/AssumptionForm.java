@@ -12,13 +12,13 @@ import java.util.regex.Pattern;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.fit.FactsCode;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.availability.Assumptions;
 import dev.pghaadvisor.forecast.availability.Event;
 import dev.pghaadvisor.forecast.availability.TypedAssumptions;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.request.Printable;
-import dev.pghaadvisor.review.FactsCode;
 import dev.pghaadvisor.text.Decimal;
 import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;

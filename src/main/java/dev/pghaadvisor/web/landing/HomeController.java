@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Evaluation;
+import dev.pghaadvisor.advice.fit.Fit;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.review.FactsCode;
+import dev.pghaadvisor.advice.fit.FactsCode;
 import dev.pghaadvisor.review.Review;
 import dev.pghaadvisor.review.check.CheckExample;
 import dev.pghaadvisor.review.check.ConfigCheck;

@@ -2,8 +2,8 @@
  * Asks the questions and shows the recommendation, both in a live panel and on its own
  * page.
  */
-@ApplicationModule(allowedDependencies = { "text", "review", "questionnaire", "rules", "plan", "request", "forecast",
-		"advice", "report", "web.server", "web.hosts", "web.input", "web.files" })
+@ApplicationModule(allowedDependencies = { "text", "questionnaire", "rules", "plan", "request", "forecast", "advice",
+		"report", "web.server", "web.hosts", "web.input", "web.files" })
 @NullMarked
 package dev.pghaadvisor.web.wizard;
 

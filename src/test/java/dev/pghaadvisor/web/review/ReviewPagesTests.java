@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-import dev.pghaadvisor.review.FactsCode;
+import dev.pghaadvisor.advice.fit.FactsCode;
 import dev.pghaadvisor.review.Reviews;
 import dev.pghaadvisor.review.check.ConfigChecks;
 import dev.pghaadvisor.support.Exhaustive;

@@ -1,4 +1,4 @@
-package dev.pghaadvisor.review;
+package dev.pghaadvisor.advice.fit;
 
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +17,10 @@ import dev.pghaadvisor.plan.settings.HaproxyTimers;
 import dev.pghaadvisor.plan.settings.KeepalivedTimers;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
+import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +69,7 @@ public final class FactsCode {
 	}
 
 	/** Returns empty for a damaged code. */
-	static Optional<ExistingCluster> read(String code) {
+	public static Optional<ExistingCluster> read(String code) {
 		try {
 			return CODE.matcher(code).matches() ? Optional.of(cluster(code.split("-"))) : Optional.empty();
 		}
@@ -80,7 +82,7 @@ public final class FactsCode {
 		PrimitiveIterator.OfInt in = Stream.of(parts).skip(1).mapToInt(Integer::parseInt).iterator();
 		Set<Trait> traits = chosen(List.of(Trait.values()), in.next());
 		long lag = (long) in.nextInt() << 10;
-		Shape shape = Prediction.shape(
+		Shape shape = shape(
 				new Nodes(parts[0].chars().mapToObj((digit) -> chosen(Nodes.ASSIGNED, digit - '0')).toList()),
 				in.next() > 0, in.next() > 0, in.next() > 0);
 		int standbys = in.next();
@@ -91,6 +93,13 @@ public final class FactsCode {
 				new KeepalivedTimers(in.next() / 100.0, in.next(), in.next(), in.next(), in.next()), in.hasNext()
 						? new HaproxyTimers(in.next(), in.next(), in.next(), in.next(), in.next(), in.next()) : null,
 				Probes.USUAL, timeout), lag, traits);
+	}
+
+	/** The platform only stands for etcd's API, whose keys expire differently. */
+	public static Shape shape(Nodes nodes, boolean vip, boolean etcdV2, boolean reporting) {
+		return new Shape(nodes, vip ? ClientAccess.KEEPALIVED : ClientAccess.MULTI_HOST,
+				etcdV2 ? Platform.DEBIAN_12 : Platform.DEBIAN_13, Placement.TOGETHER,
+				new AddOns(AddOns.Pooler.NONE, AddOns.Backups.NONE, false, reporting));
 	}
 
 	private static int bit(boolean on) {

@@ -1,12 +1,9 @@
-package dev.pghaadvisor.review;
+package dev.pghaadvisor.advice.fit;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.forecast.outage.ClusterFacts;
 import dev.pghaadvisor.forecast.requirement.ExistingCluster;
 import dev.pghaadvisor.forecast.requirement.ExistingCluster.Trait;
 import dev.pghaadvisor.forecast.requirement.Requirement;
@@ -79,22 +76,6 @@ public record Fit(Outcome outcome, List<Requirement> requirements, List<Message>
 
 	private static Message size(String key, Nodes nodes) {
 		return Message.of(key, nodes.hosts(), (nodes.design() == Design.FULL) ? 1 : 0);
-	}
-
-	static @Nullable ExistingCluster facts(Assessment cluster) {
-		ClusterFacts facts = cluster.prediction().facts();
-		DisputedSettings disputed = new DisputedSettings(cluster.setup());
-		Answer failover = disputed.applyTo(new FailoverAnswer(cluster).answer());
-		SafetyAnswers safety = new SafetyAnswers(cluster);
-		Map<Trait, Boolean> traits = Map.of(Trait.FAILS_OVER, failover.isGood(), Trait.NO_FAILOVER, failover.isBad(),
-				Trait.KEEPS_COMMITS, disputed.applyTo(safety.commitLoss()).isGood(), Trait.UNBOUNDED_LOSS,
-				safety.unboundedLoss().isPresent(), Trait.RESTORES, disputed.applyTo(safety.restore()).isGood(),
-				Trait.NO_RESTORE, safety.restore().isBad(), Trait.READS, cluster.servesReads(), Trait.POOLER,
-				!cluster.setup().pgbouncer().isEmpty(), Trait.PROXIES_UNKNOWN, cluster.layout().hidesProxies(),
-				Trait.STANDBY_CLUSTER,
-				cluster.setup().neighbours().stream().anyMatch((other) -> other.shared().isStandbyCluster()));
-		return (facts != null) ? new ExistingCluster(facts, cluster.prediction().maximumLag(),
-				traits.keySet().stream().filter(traits::get).collect(Collectors.toSet())) : null;
 	}
 
 	public Message headline() {

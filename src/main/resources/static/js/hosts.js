@@ -30,8 +30,7 @@
   const setError = (input, text) => {
     const field = input.closest('.field');
     const shown = field.querySelector('.error');
-    // A field that is still empty keeps the question that a paste left open.
-    if (text ? shown && (shown.textContent === text || !(input.value || input.defaultValue)) : !shown) {
+    if (shown?.textContent === text) {
       return;
     }
     shown?.remove();
@@ -53,6 +52,7 @@
     const summary = document.querySelector('#summary');
     if (!fresh) {
       summary?.remove();
+      document.title = document.title.replace(form.dataset.errorTitle, '');
     } else if (summary && summary.textContent !== fresh.textContent) {
       summary.replaceChildren(...fresh.childNodes);
     }
@@ -178,6 +178,15 @@
     const pasted = inputType === 'insertFromPaste' && ['hostList', 'standbyHosts'].includes(target.id);
     (pasted || target.matches('select, .roles input, [name=keptHost]') ? refresh : draw)();
     form.querySelector(`[data-shows="${target.id}"]`)?.replaceChildren(target.value);
+  });
+  // Several cells are a list, even if they are pasted into one row's field.
+  form.addEventListener('paste', (event) => {
+    const text = event.clipboardData.getData('text').trim();
+    if (/^hosts-\d+-(name|address)$/.test(event.target.id) && /[\t\n]/.test(text) && !form.elements.hostList.value.trim()) {
+      event.preventDefault();
+      form.elements.hostList.value = text;
+      refresh();
+    }
   });
   // Typed lines fill the rows before the user edits those, because they would replace the edits later.
   form.addEventListener('focusin', ({ target, relatedTarget }) => {

@@ -166,6 +166,13 @@ final class SecondSite {
 	static void check(Shape shape, Inventory inventory, HostSubnets subnets, FieldErrors errors) {
 		List<HostEntry> hosts = inventory.get(InventoryFields.STANDBY_HOSTS);
 		if (hosts.isEmpty()) {
+			// Example hosts can't hold an address from another subnet.
+			if (inventory.isExample() && inventory.find(InventoryFields.STANDBY_VIP)
+				.filter((own) -> !own.address().value().startsWith("192.0.2."))
+				.isPresent()) {
+				errors.add(InventoryFields.STANDBY_HOSTS.id(), Message.of("standby.vip-without-hosts"),
+						Message.of("valid.standby-line"));
+			}
 			return;
 		}
 		String vip = InventoryFields.STANDBY_VIP.id();

@@ -83,11 +83,15 @@ record Mentions(Entry entry, String name, String text, List<String> groups, List
 		return Purpose.ofName(this.name.replaceFirst("[.].*", ""));
 	}
 
-	/** A parent can hold every kind of host, so it only counts if no group decides. */
+	/**
+	 * A parent such as "postgres_cluster" can hold every kind of host, so it only counts
+	 * if no group decides. A parent for etcd or HAProxy adds that program.
+	 */
 	private Purpose grouped() {
 		Purpose own = this.groups.stream().map(Purpose::ofName).reduce(Purpose.of(), Purpose::and);
 		List<Purpose> above = this.parents.stream().map(Purpose::ofName).toList();
-		Purpose all = own.decides() ? own
+		Purpose added = above.stream().reduce(Purpose.of(), Purpose::and).only(Word.ETCD, Word.HAPROXY);
+		Purpose all = own.decides() ? own.and(added)
 				: above.stream().filter(Purpose::decides).findFirst().map(own::and).orElse(own);
 		if (!all.has(Word.POSTGRESQL) && above.stream().anyMatch((group) -> group.has(Word.OTHER_SYSTEM))) {
 			return Purpose.of(Word.OTHER_SYSTEM);

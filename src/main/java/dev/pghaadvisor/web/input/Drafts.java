@@ -133,6 +133,10 @@ public class Drafts {
 			typed.setAll(TypedInventory.kept(form));
 			typed.putAll(other);
 		});
+		Optional.ofNullable(form.getFirst(PasteOutcome.UNDO)).flatMap(GivenAnswers::parameters).ifPresent((before) -> {
+			typed.keySet().removeIf((name) -> name.matches(PasteOutcome.REPLACED) || name.equals(KeptChoice.SHOWN));
+			typed.putAll(before);
+		});
 		if (typed.remove(WITHOUT_BACKUPS) != null) {
 			typed.set("backups", "none");
 		}

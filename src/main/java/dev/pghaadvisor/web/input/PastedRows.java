@@ -42,6 +42,8 @@ final class PastedRows {
 
 	private final List<InputError> questions = new ArrayList<>();
 
+	private final List<InputError> doubts = new ArrayList<>();
+
 	/** The typed fields also receive the backup host and the virtual IP. */
 	PastedRows(PastedHosts pasted, ClusterPlan usual, MultiValueMap<String, String> typed, boolean running) {
 		this.running = running;
@@ -57,6 +59,61 @@ final class PastedRows {
 
 	List<InputError> questions() {
 		return this.questions;
+	}
+
+	/**
+	 * The questions that keep the text in its box, because no row could ask them again.
+	 */
+	List<InputError> doubts() {
+		return this.doubts;
+	}
+
+	/**
+	 * Returns whether the text is too short to replace the hosts that are already there.
+	 */
+	boolean onlyAddsTo(HostSheet sheet) {
+		List<HostRow> rows = sheet.first().rows();
+		long blank = rows.stream().filter(HostRow::isBlank).count();
+		long members = this.pasted.hosts().stream().filter((host) -> !host.isBackupHost()).count();
+		return blank < rows.size() && (members <= blank || members < Math.min(3, rows.size()));
+	}
+
+	/** A host completes its own row, or else fills an empty or a new one. */
+	HostSheet addedTo(HostSheet sheet) {
+		SiteRows site = sheet.first();
+		for (PastedHost host : this.pasted.hosts().stream().filter((one) -> !one.isBackupHost()).toList()) {
+			int index = site.placeOf(new HostRow(host.fields(), Set.of()));
+			site = (index < site.rows().size()) ? site : site.edited(site.prefix());
+			site = site.completing(index, host);
+			ask(host, site.name(index));
+		}
+		backups(this.pasted.hosts().stream().filter(PastedHost::isBackupHost).toList(), new ArrayList<>());
+		doubtClusters();
+		virtualIp(this.pasted.hosts());
+		return new HostSheet(this.typed, site, sheet.second());
+	}
+
+	private void doubtClusters() {
+		if (!this.pasted.doubt().isEmpty()) {
+			this.doubts
+				.add(new InputError(PastedHosts.FIELD, this.pasted.doubt(), List.of(Message.of("hosts.one-cluster"))));
+		}
+	}
+
+	private void ask(PastedHost host, String row) {
+		if (!host.question().isEmpty()) {
+			List<Message> valid = List.of(Message.of("valid.cluster-address"));
+			this.doubts.add(new InputError(PastedHosts.FIELD,
+					Message.of("hosts.of-host", host.title(), host.question()), valid));
+			this.questions.add(new InputError(row + ".address", host.question(), valid));
+		}
+		else if (host.fields().getOrDefault("address", "").isEmpty()) {
+			this.questions.add(new InputError(row + ".address", Message.of("hosts.no-pasted-address"), List.of()));
+		}
+		if (host.isUnclear()) {
+			this.questions.add(new InputError(row + "." + StatedRoles.FIELD,
+					Message.of("hosts.unclear-role", host.unclear()), List.of()));
+		}
 	}
 
 	/**
@@ -88,8 +145,8 @@ final class PastedRows {
 						? StandbyHosts.byPosition(this.usual.shape(), count) : byPosition.apply(count)));
 		backups(backups, standby);
 		second.rows().stream().filter(HostRow::isBackup).forEach(standby::add);
-		if (!this.pasted.doubt().isEmpty() && elsewhere.isEmpty()) {
-			this.questions.add(new InputError("hosts", this.pasted.doubt(), List.of(Message.of("hosts.one-cluster"))));
+		if (elsewhere.isEmpty()) {
+			doubtClusters();
 		}
 		virtualIp(hosts);
 		List<HostRow> rows = rows(first, hosts, byPosition);
@@ -135,14 +192,7 @@ final class PastedRows {
 		List<Set<Role>> roles = roles(site, hosts, byPosition);
 		List<HostRow> rows = new ArrayList<>();
 		for (PastedHost host : hosts) {
-			if (!host.question().isEmpty()) {
-				this.questions.add(new InputError(site.name(rows.size()) + ".address", host.question(),
-						List.of(Message.of("valid.cluster-address"))));
-			}
-			if (host.isUnclear()) {
-				this.questions.add(new InputError(site.name(rows.size()) + "." + StatedRoles.FIELD,
-						Message.of("hosts.unclear-role", host.unclear()), List.of()));
-			}
+			ask(host, site.name(rows.size()));
 			rows.add(new HostRow(host.fields(), host.isUnclear() ? Set.of() : roles.get(rows.size())));
 		}
 		roles.stream().skip(hosts.size()).map(HostRow::empty).forEach(rows::add);

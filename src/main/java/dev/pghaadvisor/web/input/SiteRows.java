@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.Typed;
+import dev.pghaadvisor.web.hosts.PastedHost;
 
 import org.springframework.util.MultiValueMap;
 
@@ -167,6 +168,31 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 	boolean hasAddressOf(HostRow other) {
 		return other.has("address")
 				&& this.rows.stream().anyMatch((row) -> row.value("address").equals(other.value("address")));
+	}
+
+	/**
+	 * The row with a host's address or name, or else an empty row, or else the next one.
+	 */
+	int placeOf(HostRow host) {
+		Predicate<HostRow> same = (row) -> Stream.of("address", "name")
+			.anyMatch((id) -> host.has(id) && row.value(id).strip().equalsIgnoreCase(host.value(id)));
+		return Stream.of(same, HostRow::isBlank)
+			.flatMap((fits) -> IntStream.range(0, this.rows.size())
+				.filter((index) -> fits.test(this.rows.get(index)))
+				.boxed())
+			.findFirst()
+			.orElse(Math.min(this.rows.size(), MOST - 1));
+	}
+
+	/** A row keeps the values and roles that the text doesn't state. */
+	SiteRows completing(int index, PastedHost host) {
+		HostRow row = this.rows.get(index);
+		for (Map.Entry<String, String> field : host.fields().entrySet()) {
+			row = field.getValue().isEmpty() ? row : row.with(field.getKey(), field.getValue());
+		}
+		List<HostRow> all = new ArrayList<>(this.rows);
+		all.set(index, (host.roles().isEmpty() && !host.isUnclear()) ? row : row.with(host.roles()));
+		return with(all);
 	}
 
 	/** The rows as form fields. */

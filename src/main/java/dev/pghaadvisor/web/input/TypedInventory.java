@@ -15,9 +15,7 @@ import dev.pghaadvisor.plan.inventory.OwnSetting;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.shape.Role;
-import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.request.Printable;
-import dev.pghaadvisor.text.InvalidInputException;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.hosts.PastedHosts;
 
@@ -68,15 +66,8 @@ public final class TypedInventory {
 		return json;
 	}
 
-	/**
-	 * Returns whether pasted text replaces the names and addresses in the host fields.
-	 */
 	public static boolean isPasted(MultiValueMap<String, String> typed) {
 		return StringUtils.hasText(typed.getFirst(PastedHosts.FIELD));
-	}
-
-	static InputError unreadable(IllegalArgumentException ex) {
-		return new InputError("hosts", InvalidInputException.reasonOf(ex), List.of(Message.of("valid.host-lines")));
 	}
 
 	/** Converts the API's format to form fields. */

@@ -89,9 +89,9 @@ final class FormReader {
 				Message.joined("\n", messages(take(name))));
 	}
 
-	/** The text box for pasted hosts, with any errors in those hosts. */
+	/** The text box for pasted hosts, with what its text leaves open. */
 	FormField pasted() {
-		List<Message> sentences = TypedInventory.isPasted(this.typed) ? messages(take("hosts")) : List.of();
+		List<Message> sentences = messages(take(PastedHosts.FIELD));
 		return new FormField(PastedHosts.FIELD, PastedHosts.FIELD, Message.of("field.pasted"), Message.NONE,
 				Printable.seen(Objects.toString(this.typed.getFirst(PastedHosts.FIELD), "")),
 				Message.joined("\n", sentences));
@@ -121,7 +121,7 @@ final class FormReader {
 		return errors.stream().map((error) -> sentence(error, false)).distinct().toList();
 	}
 
-	private static String id(String name) {
+	static String id(String name) {
 		return name.replaceAll("[\\[\\].]+", "-");
 	}
 

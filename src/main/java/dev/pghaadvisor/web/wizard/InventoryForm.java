@@ -217,14 +217,6 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 			.collect(Collectors.groupingBy(HostFields::site, LinkedHashMap::new, Collectors.toList()));
 	}
 
-	/**
-	 * A row's label explains a suggested layout, so only the user's own roles are listed
-	 * beside it.
-	 */
-	public boolean hasOwnRoles() {
-		return !this.sheet.first().isSuggested() || !this.sheet.second().isSuggested();
-	}
-
 	public KeptChoice kept() {
 		return new KeptChoice(this.sheet);
 	}

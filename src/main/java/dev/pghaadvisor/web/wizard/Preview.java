@@ -18,6 +18,7 @@ import dev.pghaadvisor.web.files.Marks;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.FormField;
+import dev.pghaadvisor.web.input.PasteOutcome;
 
 import org.springframework.util.CollectionUtils;
 import org.springframework.util.MultiValueMap;
@@ -28,8 +29,9 @@ import org.springframework.util.MultiValueMap;
  * @param form the form with all its errors
  * @param marked the ids of the fields that already show an error, or "all" after a
  * refusal
+ * @param settling the label of the button that uses a doubtful paste, or empty
  */
-record Preview(InventoryForm form, StandIns standIns, FilePreview shown, List<String> marked) {
+record Preview(InventoryForm form, StandIns standIns, FilePreview shown, List<String> marked, Message settling) {
 
 	/** These fields have common words, such as "all", or don't reach the files. */
 	private static final Pattern UNMARKED = Pattern
@@ -44,8 +46,16 @@ record Preview(InventoryForm form, StandIns standIns, FilePreview shown, List<St
 		Recommendation completed = standIns.draft().recommendation();
 		ClusterPlan plan = Objects.requireNonNull(completed.plan());
 		MultiValueMap<String, String> typed = draft.table().fields();
-		return new Preview(form, standIns, FilePreview.of(SmallZip.isOffered(completed) ? SmallZip.plan(plan) : plan,
-				chosen(typed, "shownFile"), chosen(typed, "shownHost")), Typed.list(chosen(typed, "marked")));
+		// A paste's question is shown at once, even beside an empty field.
+		List<String> marked = Stream
+			.concat(Typed.list(chosen(typed, "marked")).stream(),
+					draft.table().questions().stream().map((asked) -> FormReader.id(asked.field())))
+			.toList();
+		PasteOutcome paste = draft.table().paste();
+		return new Preview(
+				form, standIns, FilePreview.of(SmallZip.isOffered(completed) ? SmallZip.plan(plan) : plan,
+						chosen(typed, "shownFile"), chosen(typed, "shownHost")),
+				marked, (paste != null) ? paste.settling() : Message.NONE);
 	}
 
 	/** A button comes after the field with the earlier choice. */

@@ -174,7 +174,11 @@ class HostTableTests {
 
 	@Test
 	void anAmbiguousAddressIsAskedFor() throws IOException {
-		MvcTestResult page = paste("a 10.8.0.1 10.9.0.1\nb 10.8.0.2\nc 10.8.0.3");
+		String text = "a 10.8.0.1 10.9.0.1\nb 10.8.0.2\nc 10.8.0.3";
+		assertThat(paste(text)).hasStatus(400)
+			.bodyText()
+			.contains(text, "a: This host has several addresses", "settle-paste");
+		MvcTestResult page = paste(text, "editHosts", "paste");
 
 		assertThat(page).hasStatus(400).bodyText().contains("several addresses: 10.8.0.1, 10.9.0.1");
 		assertThat(fields(page)).containsEntry("hosts[0].address", "").containsEntry("hosts[2].address", "10.8.0.3");
@@ -249,6 +253,63 @@ class HostTableTests {
 		Map<String, String> fields = fields(paste(INVENTORY, "confirmHosts", "yes"));
 		fields.put("hosts[1].address", "");
 		assertThat(submit(fields)).hasStatus(400).bodyText().contains("hosts-1-address-error");
+	}
+
+	@Test
+	void twoClustersStayInTheBoxUntilTheUserJoinsThem() throws IOException {
+		String text = "[prod_db]\np1 ansible_host=10.8.0.11\np2 ansible_host=10.8.0.12\np3 ansible_host=10.8.0.13\n[staging_db]\ns1 ansible_host=10.8.0.21\ns2 ansible_host=10.8.0.22";
+		MvcTestResult page = paste(text);
+		assertThat(page).hasStatus(400).bodyText().contains(text, "They are one cluster");
+		assertThat(fields(page)).containsEntry("hosts[0].name", "");
+		assertThat(fields(paste(text, "editHosts", "paste"))).containsEntry("hosts[4].name", "s2");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "hosts[0].name", "backupHostName" })
+	void aNameNeverGetsAnExampleAddress(String field) {
+		assertThat(Forms.post(this.mvc, "/advice/bundle.zip", "hostRows", "yes", field, "anna")).hasStatus(400)
+			.bodyText()
+			.contains("hosts-0-address-error");
+	}
+
+	@Test
+	void aNewHostIsAddedAndAReplacementCanBeUndone() throws IOException {
+		Map<String, String> three = fields(paste("a 10.8.0.1\nb 10.8.0.2\nc 10.8.0.3", "showHosts", "yes"));
+		three.put("showHosts", "yes");
+		assertThat(fields(paste("d 10.8.0.4", pairs(three)))).containsEntry("hosts[0].name", "a")
+			.containsEntry("hosts[3].address", "10.8.0.4")
+			.containsEntry("hosts[3].roles", "postgresql");
+
+		MvcTestResult replaced = paste("x 10.8.0.7\ny 10.8.0.8\nz 10.8.0.9", pairs(three));
+		Map<String, String> undo = fields(replaced);
+		assertThat(undo).containsEntry("hosts[0].name", "x");
+		Pattern.compile("name=\"undoPaste\" value=\"([^\"]+)\"")
+			.matcher(replaced.getResponse().getContentAsString())
+			.results()
+			.forEach((button) -> undo.put("undoPaste", button.group(1).replace("&amp;", "&")));
+		three.remove("showHosts");
+		undo.put("showHosts", "yes");
+		assertThat(fields(submit(undo))).isEqualTo(three);
+	}
+
+	@Test
+	void parentGroupsGiveTheirRoles() throws IOException {
+		String text = "[db]\na ansible_host=10.8.0.1\nb ansible_host=10.8.0.2\nc ansible_host=10.8.0.3\n[etcd:children]\ndb\n[haproxy:children]\ndb";
+		MvcTestResult page = paste(text, "showHosts", "yes");
+		assertThat(fields(page)).containsEntry("hosts[2].roles", "postgresql, etcd, haproxy");
+		assertThat(page).bodyText().doesNotContain("more hosts with etcd");
+	}
+
+	@Test
+	void aStandbyVipNeedsItsHosts() {
+		assertThat(this.mvc.post()
+			.uri("/api/v1/bundle.zip")
+			.contentType(MediaType.APPLICATION_JSON)
+			.content(
+					"{\"answers\":{\"sites\":\"two\",\"second-site\":\"three\"},\"inventory\":{\"standbyVip\":\"10.9.0.10/24\"}}"))
+			.hasStatus(400)
+			.bodyText()
+			.contains("standbyHosts");
 	}
 
 }

@@ -76,11 +76,21 @@ rules:
     sources: [judgement]
   - id: three-machines-can-hold-everything
     when: { failover: [automatic], hosts: [three], etcd: [none], sites: [one], backups: [host] }
-    then: { suggest: { message: "The backups need a fourth machine.", change: "If you only have three, choose S3 storage or your own backups. Or run two database hosts, and let the witness keep the backups.", fix: { backups: s3 } } }
+    then: { suggest: { message: "The backups need a fourth machine.", change: "If you only have three, choose S3 storage or your own backups.", fix: { backups: s3 } } }
     because: Backups on a database host would be lost together with its data.
+    sources: [judgement]
+  - id: three-machines-can-have-a-witness
+    when: { failover: [automatic], hosts: [three], etcd: [none], sites: [one], backups: [host] }
+    then: { suggest: { message: "Three machines are enough if a witness keeps the backups.", change: "Run two database hosts, and a third host that votes and keeps the backups.", fix: { hosts: two-and-witness, backups: witness } } }
+    because: The witness runs no database.
     sources: [judgement]
   - id: third-machine-can-be-a-witness
     when: { design: [simple], failover: [manual], hosts: [two], etcd: [none], sites: [one, two-and-witness, three], backups: [host, witness] }
     then: { suggest: { message: "Use your third machine as a witness, and get automatic failover.", change: "Let that machine run etcd and keep the backups, so that three machines can elect a leader. Or keep these files, and promote by hand.", fix: { hosts: two-and-witness, backups: witness } } }
     because: The backups need that machine anyway, and the results here show what you get if it isn't a witness.
     sources: [etcd-faq, judgement]
+  - id: a-lab-can-get-a-witness
+    when: { design: [simple], failover: [manual], hosts: [two], etcd: [none], sites: [one], criticality: [lab], backups: [none] }
+    then: { suggest: { message: "A third small machine gives you automatic failover.", change: "It only votes, so any small machine will do.", fix: { hosts: two-and-witness } } }
+    because: The witness runs no database.
+    sources: [etcd-faq]

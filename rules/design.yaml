@@ -39,6 +39,25 @@
   lead: Your drivers take a list of hosts, so they find the leader themselves.
   because: Multi-host drivers find the leader and the replicas without a proxy.
   sources: [libpq]
+- id: an-hour-needs-no-proxy
+  when: { rto: [hour], failover-errors: [tolerated], criticality: [business, revenue, mission-critical] }
+  then: { suffice: simple }
+  lead: You accept an hour's outage and broken connections, so fewer parts matter most.
+  because: HAProxy only reports a failure a few seconds sooner, which is no gain if you can wait an hour.
+  sources: [designs, judgement]
+# With less at stake, only an SLA or planned reads favour HAProxy enough. For those, wizard.yaml derives no hour.
+- id: an-hour-outweighs-the-sla
+  when: { rto: [hour], failover-errors: [tolerated], criticality: [lab, internal], availability: ["99.95", "99.99", "99.999"] }
+  then: { suffice: simple }
+  lead: You accept an hour's outage and broken connections, so fewer parts matter most.
+  because: HAProxy only reports a failure a few seconds sooner, which is no gain if you can wait an hour.
+  sources: [designs, judgement]
+- id: an-hour-outweighs-planned-reads
+  when: { rto: [hour], failover-errors: [tolerated], criticality: [lab, internal], read-scaling: [planned] }
+  then: { suffice: simple }
+  lead: You accept an hour's outage and broken connections, so fewer parts matter most.
+  because: HAProxy only reports a failure a few seconds sooner, which is no gain if you can wait an hour.
+  sources: [designs, judgement]
 # With more at stake, a list of hosts only suffices where a load balancer would suffice without it.
 - id: drivers-in-a-cloud
   when: { network: [aws, gcp, other-cloud], drivers: [multi-host], criticality: [revenue, mission-critical] }

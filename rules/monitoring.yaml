@@ -5,6 +5,7 @@ questions:
     id: monitoring
     kind: circumstance
     later: install
+    helps: [{ with: [availability], options: [prometheus], cost: 2 }]
     text: Should the files include monitoring?
     why: Without alerts, a failure can go unnoticed until a second failure takes the cluster down.
     options:

@@ -56,7 +56,7 @@
   because: With a managed service, the provider's staff replace disks, install updates and restore backups, even at night. If no one repairs the first failure, a second failure can take the cluster down.
   sources: [aws-rds, azure-postgresql, gcp-cloud-sql, judgement]
 - id: managed-service-in-clouds
-  when: { network: [aws, azure, gcp], team: [generalist, dba-on-call], existing-data: [none, same, other] }
+  when: { network: [aws, azure, gcp], team: [generalist, pager, dba-on-call], existing-data: [none, same, other] }
   then: { suggest: { message: "Your cloud also offers managed PostgreSQL.", change: "Amazon RDS, Azure Database for PostgreSQL and Cloud SQL can fail over between zones. Build your own cluster if you need superuser access, other extensions or your own update schedule." } }
   because: A managed service sets up and maintains the cluster for you. In return, you pay a fee and give up some control.
   sources: [aws-rds, azure-postgresql, gcp-cloud-sql, judgement]
@@ -187,9 +187,15 @@
   sources: [postgresql-checkpointer]
 - id: sync-continues-alone
   loses-commits: true
-  when: { failover: [automatic], replication: [sync], rpo: [minutes, seconds] }
+  when: { failover: [automatic], replication: [sync], rpo: [minutes, seconds], hosts: [three, five, eight-or-more] }
   then: { warn: { message: "A second failure can lose commits, because writes continue while no replica is available.", change: "Repair a failed replica at once.", harm: serious, fix: { replication: strict } } }
-  because: Strict quorum commit would close this gap. It needs Patroni 4, and a spare replica that isn't reserved for reports.
+  because: Only strict mode closes this gap, by stopping writes instead.
+  sources: [patroni-replication]
+- id: pair-continues-alone
+  loses-commits: true
+  when: { failover: [automatic], replication: [sync], rpo: [minutes, seconds], hosts: [two, two-and-witness] }
+  then: { warn: { message: "A second failure can lose commits, because writes continue while no replica is available.", change: "Repair a failed replica at once.", harm: serious } }
+  because: Strict mode would close this gap, but it needs a third database host.
   sources: [patroni-replication]
 - id: quorum-commits-wait
   when: { failover: [automatic], replication: [quorum, strict] }
@@ -274,7 +280,7 @@
 - id: five-nines-are-not-one-cluster
   denies: availability
   when: { failover: [automatic], availability: ["99.999"] }
-  then: { suggest: { message: "One cluster in one region can't guarantee 99.999% uptime.", change: "Promise 99.99%, or design both the database and the application for multiple regions.", fix: { availability: "99.99" } } }
+  then: { suggest: { message: "Faster failovers won't get you to 99.999%.", change: "Promise less. Mistakes, full disks and restores cause most of the downtime, in any number of regions.", fix: { availability: "99.99" } } }
   because: Five minutes of downtime a year covers about ten failovers, with no time left for anything else. Fixing a single full disk takes more than five minutes.
   sources: [judgement]
 - id: etcd-on-slow-disks
@@ -356,7 +362,7 @@
   sources: [drills]
 - id: updates-wait-for-somebody
   only-with-playbooks: true
-  when: { team: [none, generalist] }
+  when: { team: [none, generalist, pager] }
   then: { warn: { message: "Security updates for the cluster's packages aren't automatic.", change: "Make someone responsible for installing updates, one host at a time, as described in the bundle's `UPGRADE.md`." } }
   because: Updates restart the cluster's services, and a restart on the leader breaks every session. The bundle therefore excludes these packages from unattended upgrades (apt.conf.d/60pg-ha).
   sources: [judgement]
@@ -369,7 +375,7 @@
   sources: [judgement]
 # --- suggestions to consider first, shown next to the verdict ---
 - id: one-server-may-do
-  when: { failover: [automatic], design: [simple, full], criticality: [internal, business], availability: [best-effort], team: [generalist, dba-on-call], rpo: [seconds, minutes], rto: [hour, 60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
+  when: { failover: [automatic], design: [simple, full], criticality: [internal, business], availability: [best-effort], team: [generalist, pager, dba-on-call], rpo: [seconds, minutes], rto: [hour, 60s, minutes], read-scaling: [none], host-failures: [one], hosts: [three, two-and-witness, five, eight-or-more] }
   then: { suggest: { message: "You might not need a cluster.", change: "One server with tested backups and automatic VM restarts is much easier to maintain. Add a standby server if a restore would take too long.", fix: { hosts: one } } }
   because: You have no availability target. Automatic failover saves minutes, but the extra services can cause outages too.
   sources: [postgresql-warm-standby, judgement]
@@ -385,6 +391,11 @@
   then: { suggest: { message: "Add a small witness as the third host.", change: "Any small machine on separate hardware will do. Then choose “Two plus witness”. Without a witness, someone has to run `promote.yml` after a failure.", fix: { hosts: two-and-witness } } }
   because: Downtime costs you money, and a manual failover takes minutes or hours.
   sources: [etcd-faq, judgement]
+- id: two-sites-can-get-a-witness
+  when: { design: [simple], failover: [manual], hosts: [two], etcd: [none], sites: [two] }
+  then: { suggest: { message: "A small witness in a third site gives you automatic failover.", change: "It only votes, so any small machine will do.", fix: { hosts: two-and-witness, sites: two-and-witness } } }
+  because: The witness runs no database.
+  sources: [patroni-multi-dc]
 - id: two-servers-promote-manually
   repeats: rto
   only-with-playbooks: true

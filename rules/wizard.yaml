@@ -68,11 +68,16 @@
       - { when: { rpo: [zero] }, then: quorum }
 - question: rto
   label: Outage limit
+  # An hour then decides the design.
+  open: { failover-errors: [tolerated] }
   derive:
     from: criticality
     note: from what an outage costs
     options: { lab: minutes, internal: minutes }
-    cases: [{ when: { criticality: [lab, internal] }, then: hour }]
+    # Only an hour that the user chose can decide the design.
+    cases:
+      - { when: { criticality: [lab, internal], failover-errors: [retried, not-tolerated] }, then: hour }
+      - { when: { criticality: [lab, internal], availability: [best-effort, "99.9"], read-scaling: [none, now] }, then: hour }
 
 - { question: read-scaling, place: first }
 - { question: drivers, place: first, label: Connection strings }

@@ -34,3 +34,9 @@
 - rule: three-machines-can-hold-everything
   fires: { hosts: three, backups: host }
   does-not-fire: { hosts: three, backups: s3 }
+- rule: three-machines-can-have-a-witness
+  fires: { hosts: three, backups: host }
+  does-not-fire: { hosts: three, backups: s3 }
+- rule: a-lab-can-get-a-witness
+  fires: { hosts: two, criticality: lab }
+  does-not-fire: { hosts: two }

@@ -96,3 +96,12 @@
 - rule: planned-reads-need-a-read-port
   fires: { read-scaling: planned }
   does-not-fire: { read-scaling: planned, drivers: multi-host }
+- rule: an-hour-needs-no-proxy
+  fires: { rto: hour, failover-errors: tolerated }
+  does-not-fire: { rto: minutes, failover-errors: tolerated }
+- rule: an-hour-outweighs-the-sla
+  fires: { rto: hour, failover-errors: tolerated, criticality: internal, availability: "99.95" }
+  does-not-fire: { rto: hour, failover-errors: tolerated, criticality: internal }
+- rule: an-hour-outweighs-planned-reads
+  fires: { rto: hour, failover-errors: tolerated, criticality: internal, read-scaling: planned }
+  does-not-fire: { rto: hour, criticality: internal, read-scaling: planned }

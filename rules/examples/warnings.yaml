@@ -270,3 +270,9 @@
 - rule: each-region-has-zones
   fires: { network: aws, sites: distant }
   does-not-fire: { sites: distant }
+- rule: pair-continues-alone
+  fires: { replication: sync, hosts: two-and-witness }
+  does-not-fire: { replication: sync, hosts: three }
+- rule: two-sites-can-get-a-witness
+  fires: { hosts: two, sites: two }
+  does-not-fire: { hosts: two, sites: distant }

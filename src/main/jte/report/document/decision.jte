@@ -3,9 +3,9 @@
 @param ReportView view
 @param dev.pghaadvisor.report.document.WrittenOffers offers
 @if(view.design() != null)
-@if(!view.decision().requirements().isEmpty())
+@if(!view.decision().unmet().isEmpty())
 
-## ${view.decision().score()}
+## ${say("needs.unmet")}
 
 @for(var verdict : view.decision().unmet())
 - **${verdict.label()}: ${text(verdict.title())}.** ${text(verdict.reason() + offers.text(verdict))}

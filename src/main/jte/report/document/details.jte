@@ -128,17 +128,16 @@ ${text(sentence)}
 @endif
 @if(view.availability() != null)
 !{var year = view.availability();}
-!{var table = brief.budget();}
 
-## ${say("tabs.yearly-availability")}
+## ${say("tabs.availability")}
 
-| Assumed event | ${say("tabs.times-year")} | Outage per event | Yearly downtime | ${say("tabs.repaired-by")} |
-| --- | --- | --- | --- | --- |
+| Assumed event | ${say("tabs.times-year")} | Outage per event | Yearly downtime |
+| --- | --- | --- | --- |
 @for(var term : year.terms())
-| ${text(term.event())} | ${table.times(term).toString()} | ${table.each(term)} | ${table.inYear(term)} | ${term.people() ? say("tabs.people") : say("tabs.cluster")} |
+| ${text(term.event())} | ${term.perYear().toString()} | ${term.each()} | ${term.inYear()} |
 @endfor
 
-Yearly downtime allowed${year.allowedSeconds() > 0 ? " by " + year.target() + "%" : ""}: ${table.allowed()}. ${view.single() ? say("tabs.restarts") : say("tabs.failovers")}: ${table.machines()}. Manual repairs: ${table.people()}. ${text(table.verdict())} These are assumptions, not measurements. Site and network outages are excluded.
+${text(year.verdict())} ${say("tabs.estimate-in-percent", year.percent())} ${say("tabs.estimate-leaves-out")}
 @endif
 
 ## ${say("tabs.answers")}

@@ -45,7 +45,7 @@ We changed your answer to ${answer.id()}: ${answer.option()}
 @if(view.design() != null)
 @if(!view.decision().requirements().isEmpty())
 
-${view.decision().score()}:
+${say("needs.title")}:
 
 @for(var verdict : view.decision().requirements())
 - ${InYaml.line(verdict) + offers.text(verdict)}

@@ -122,8 +122,12 @@ final class PlanWarnings {
 			case "one-server-is-at-one-site" -> OtherSite.isPossible(shape);
 			case "three-machines-can-hold-everything" ->
 				plan.inventory().isExample() && plan.advice().answers().is("hosts", "three");
+			// Users who went from a witness to three database hosts aren't sent back.
+			case "three-machines-can-have-a-witness" ->
+				plan.inventory().isExample() && plan.advice().answers().is("hosts", "three")
+						&& !"witness".equals(plan.advice().answers().given().get("backups"));
 			case "standby-server-can-lack-commits" -> plan.hasStandbyServer();
-			case "synchronous-commits-wait", "quorum-commits-wait", "sync-continues-alone",
+			case "synchronous-commits-wait", "quorum-commits-wait", "sync-continues-alone", "pair-continues-alone",
 					"confirmed-commits-cross-sites", "commits-wait-without-a-standby",
 					"commits-wait-without-a-replica" ->
 				plan.unsafeSettings().isEmpty();

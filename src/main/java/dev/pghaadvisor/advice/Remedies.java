@@ -70,6 +70,9 @@ final class Remedies {
 	private Optional<Remedy> find(Requirement requirement) {
 		String question = requirement.question();
 		boolean own = this.tradeOffs.hasOwnLayout() || !this.plan.inventory().isExample();
+		if (PlatformGap.isOne(requirement, this.plan)) {
+			return Optional.of(otherPlatform(question));
+		}
 		AskedCluster same = new AskedCluster.Recorded(Built.of(this.plan.shape()));
 
 		List<AskedCluster> layouts = new ArrayList<>();
@@ -119,12 +122,18 @@ final class Remedies {
 					.of(remedy(question, cluster.get(), trial(cluster.get(), kept).orElseThrow(), false, false));
 			}
 		}
-		if (question.equals("sites") && this.answers.is("sites", "two", "distant")
-				&& this.plan.shape().platform().enterpriseLinux() && !this.answers.is("hosts", "one")) {
-			// Few users can switch their system, so this is no offer.
-			return Optional.of(new Remedy(Message.of("unused-standby.platform.change"), Map.of(), List.of()));
-		}
 		return requirement.missed() ? Optional.of(lowered(question, kept, meets)) : Optional.empty();
+	}
+
+	/**
+	 * Hosts that have their roles already have their system too, so they get no offer.
+	 */
+	private Remedy otherPlatform(String question) {
+		boolean open = !this.tradeOffs.hasOwnLayout() && this.book.questionnaire().offers(PlatformGap.WAY_OUT);
+		return (open ? trial(PlatformGap.WAY_OUT, this.tradeOffs.newCluster()) : Optional.<Trial>empty())
+			.filter((trial) -> trial.meets(question))
+			.map((trial) -> new Remedy(Message.of("remedy.action"), PlatformGap.WAY_OUT, this.tradeOffs.of(trial)))
+			.orElse(new Remedy(Message.of("remedy.other-platform"), Map.of(), List.of()));
 	}
 
 	/**
@@ -305,12 +314,10 @@ final class Remedies {
 					.map((age) -> Map.of(question, option, "read-age", age)));
 	}
 
-	/** Both targets need a quorum that spans regions, which our designs don't have. */
+	/** That target needs a quorum that spans regions, which our designs don't have. */
 	private Message elsewhere(String question) {
-		if (this.answers.is(question, "zero") && this.answers.is("sites", "distant")) {
-			return Message.of("remedy.other-database.site");
-		}
-		return Message.of("remedy.other-database").when(this.answers.is(question, "99.999"));
+		return Message.of("remedy.other-database.site")
+			.when(this.answers.is(question, "zero") && this.answers.is("sites", "distant"));
 	}
 
 }

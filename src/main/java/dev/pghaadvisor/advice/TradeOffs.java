@@ -42,7 +42,7 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 			.map(this::outcome)
 			.filter((then) -> then.warnings().stream().noneMatch((one) -> one.rule().equals(warning.rule())))
 			.filter((then) -> improves(then) && this.current.unmet().containsAll(then.trial().missed())
-					|| isWayOut(then))
+					|| isWayOut(then) || isWorthAWitness(then.trial()))
 			.isPresent();
 	}
 
@@ -80,6 +80,17 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 		boolean usual = plan().advice().answers().get(HostsAvailable.CHOICE) == HostsAvailable.EIGHT
 				&& plan().hosts().size() == HostsAvailable.THREE.most();
 		return then.trial().nodes().single() && (usual || ThirdMachine.isAdded(plan()));
+	}
+
+	/**
+	 * A witness adds warnings, but gives two servers a failover, or fits a cluster and
+	 * its backups into three machines.
+	 */
+	private boolean isWorthAWitness(Trial then) {
+		boolean savesAMachine = plan().advice().answers().is("hosts", "three")
+				&& then.sketch().shape().backupsOnWitness() && then.machines() < this.current.machines();
+		boolean addsFailover = plan().hasStandbyServer() && then.nodes().hasWitness();
+		return (savesAMachine || addsFailover) && then.meetsAsMuchAs(this.current);
 	}
 
 	private boolean improves(Outcome then) {
@@ -204,6 +215,9 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 		costs.addAll(lostProtection(then));
 		costs.addAll(sharedLayers(then.trial().nodes()));
 		longerOutage(then.trial()).ifPresent(costs::add);
+		if (isOnCall(then.trial()) && !isOnCall(this.current)) {
+			costs.add(Message.of("trade.on-call"));
+		}
 		if (then.trial().machines() > this.current.machines()) {
 			costs.add(Message.of("trade.machines", then.trial().machines(), this.current.machines()));
 		}
@@ -212,6 +226,10 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 			newRisks(then).forEach((risk) -> costs.add(cost(risk)));
 		}
 		return costs.stream().distinct().toList();
+	}
+
+	private static boolean isOnCall(Trial trial) {
+		return trial.sketch().advice().answers().is("team", "pager", "dba-on-call");
 	}
 
 	private List<Message> lostRequirements(Trial then) {

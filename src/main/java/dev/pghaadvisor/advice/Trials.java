@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.intent.ImpliedAnswers;
 import dev.pghaadvisor.advice.intent.Intent;
@@ -17,7 +18,6 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
-import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.RuleBook;
@@ -54,9 +54,10 @@ final class Trials {
 			Map<String, String> asked = answers.given();
 			asked.putAll(change);
 			Map<String, Object> inventory = new HashMap<>(cluster.toMap());
-			this.plan.inventory()
-				.find(InventoryFields.DATABASE_SIZE_GB)
-				.ifPresent((size) -> inventory.put(StatedSize.FIELD, size));
+			Stream.of(InventoryFields.DATABASE_SIZE_GB, InventoryFields.BACKUP_LINK_MBIT)
+				.forEach((field) -> this.plan.inventory()
+					.find(field)
+					.ifPresent((value) -> inventory.put(field.id(), value)));
 			// The answers of a kept layout already have the implied ones.
 			Optional<Trial> trial = cluster.isRecorded()
 					? plan(this.book, () -> Intent.of(answers.knowing(Map.of()).with(change), inventory))

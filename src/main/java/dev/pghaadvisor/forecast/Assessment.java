@@ -7,10 +7,12 @@ import java.util.function.Supplier;
 
 import dev.pghaadvisor.forecast.availability.Assumptions;
 import dev.pghaadvisor.forecast.availability.Availability;
+import dev.pghaadvisor.forecast.availability.Circumstances;
 import dev.pghaadvisor.forecast.availability.Event;
 import dev.pghaadvisor.forecast.availability.FailureDomains;
 import dev.pghaadvisor.forecast.availability.Promise;
 import dev.pghaadvisor.forecast.availability.RepairTime;
+import dev.pghaadvisor.forecast.availability.Safeguards;
 import dev.pghaadvisor.forecast.availability.Team;
 import dev.pghaadvisor.forecast.availability.TypedAssumptions;
 import dev.pghaadvisor.forecast.client.ReplicaReads;
@@ -19,13 +21,12 @@ import dev.pghaadvisor.forecast.outage.ClusterFacts;
 import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.forecast.outage.Forecasts;
 import dev.pghaadvisor.forecast.outage.OutageBound;
+import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.forecast.outage.SingleServer;
 import dev.pghaadvisor.forecast.survival.DataLoss;
 import dev.pghaadvisor.forecast.survival.ServerLoss;
 import dev.pghaadvisor.forecast.survival.Survival;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.Restore;
-import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 
@@ -58,8 +59,7 @@ public final class Assessment {
 		this.typed = typed;
 		this.deciding = SingletonSupplier.of(() -> Forecasts.deciding(facts));
 		this.outage = SingletonSupplier.of(() -> OutageBound.of(plan, this.deciding.get()));
-		this.availability = SingletonSupplier
-			.of(() -> availability(answers().get(Team.CHOICE), answers().get(FailureDomains.CHOICE)));
+		this.availability = SingletonSupplier.of(() -> availability(circumstances()));
 		this.survival = SingletonSupplier.of(() -> Survival.of(plan, facts.shape(), facts.synchronous()));
 	}
 
@@ -116,13 +116,22 @@ public final class Assessment {
 				(outage().querySeconds() < 0) ? OptionalDouble.empty()
 						: OptionalDouble.of(reconnected + outage().seconds() - outage().failover());
 			case POSTGRES_CRASH -> OptionalDouble.of(reconnected + outage().poolSeconds());
+			case REPLICA_POWEROFF -> OptionalDouble.of(Math.max(forecast.worst(), boundIfHaproxyFailsToo()));
 			// Writers get no error, so their pools don't back off.
-			case REPLICA_POWEROFF, REPLICA_REBUILD, ETCD_MEMBER_KILL, ETCD_QUORUM_LOSS, ETCD_LEADER_PAUSE,
-					WITNESS_POWEROFF, SLOW_READER ->
+			case REPLICA_REBUILD, ETCD_MEMBER_KILL, ETCD_QUORUM_LOSS, ETCD_LEADER_PAUSE, WITNESS_POWEROFF,
+					SLOW_READER ->
 				OptionalDouble.of(forecast.worst());
 			default -> OptionalDouble
 				.of(forecast.onlyPauses() ? forecast.worst() : reconnected + Math.ceil(Forecasts.POOL_BACK_OFF));
 		};
+	}
+
+	/** The clients of an HAProxy on a database host lose their connections with it. */
+	private double boundIfHaproxyFailsToo() {
+		if (!Scenario.LB_POWEROFF.concerns(shape()) || !shape().entryOnDatabaseHosts()) {
+			return 0;
+		}
+		return bound(Forecasts.of(this.facts, Scenario.LB_POWEROFF)).orElse(0);
 	}
 
 	/** The data that a failover can lose. */
@@ -140,17 +149,6 @@ public final class Assessment {
 		return ServerLoss.alone(this.plan);
 	}
 
-	/**
-	 * The hours that a lone server takes to come back, which for a large database the
-	 * restore decides.
-	 */
-	public long repairHours() {
-		Restore restore = new Restore(this.plan.databaseGb(),
-				this.plan.inventory().find(InventoryFields.BACKUP_LINK_MBIT).orElse(InventoryFields.USUAL_LINK_MBIT),
-				1);
-		return (long) Math.ceil(Math.max(SingleServer.REPAIR_MINUTES, restore.minutes()) / 60);
-	}
-
 	/** The write outage in every failure that can happen to this cluster. */
 	public List<Forecast> forecasts() {
 		return Forecasts.of(this.plan, this.facts);
@@ -160,18 +158,16 @@ public final class Assessment {
 		return this.availability.get();
 	}
 
-	/** The estimate with other staff or hardware. */
-	public Availability availability(Team team, FailureDomains domains) {
-		return Availability.of(answers().get(Promise.CHOICE), shape(), this.deciding.get(), assumptions(team, domains));
+	private Availability availability(Circumstances cluster) {
+		return Availability.of(answers().get(Promise.CHOICE), cluster, this.deciding.get(), assumptions(cluster));
 	}
 
 	/**
 	 * The time that the availability estimate assumes for an event that needs a person.
 	 */
 	public RepairTime repair(Event event) {
-		FailureDomains domains = answers().get(FailureDomains.CHOICE);
-		return new RepairTime(assumptions(answers().get(Team.CHOICE), domains).minutes(event),
-				assumptions(Team.DBA_ON_CALL, domains).minutes(event));
+		return new RepairTime(assumptions(circumstances()).minutes(event),
+				assumptions(circumstances().with(Team.DBA_ON_CALL)).minutes(event));
 	}
 
 	/** The minutes that the availability estimate assumes for a lone server's restart. */
@@ -181,12 +177,15 @@ public final class Assessment {
 
 	/** The assumptions that apply unless the user types others. */
 	public Assumptions usualAssumptions() {
-		return Assumptions.usual(shape(), answers().get(Team.CHOICE), answers().get(FailureDomains.CHOICE),
-				serverLoss(), repairHours());
+		return Assumptions.usual(circumstances());
 	}
 
-	private Assumptions assumptions(Team team, FailureDomains domains) {
-		return this.typed.over(Assumptions.usual(shape(), team, domains, serverLoss(), repairHours()));
+	private Assumptions assumptions(Circumstances cluster) {
+		return this.typed.over(Assumptions.usual(cluster));
+	}
+
+	private Circumstances circumstances() {
+		return Circumstances.of(shape(), answers(), Safeguards.of(this.plan, survival()));
 	}
 
 	/**
@@ -196,8 +195,7 @@ public final class Assessment {
 	public Optional<Availability> onSharedHardware() {
 		return (answers().get(FailureDomains.CHOICE) == FailureDomains.UNKNOWN && !survival().spansSites()
 				&& this.typed.equals(TypedAssumptions.NONE))
-						? Optional.of(availability(answers().get(Team.CHOICE), FailureDomains.SHARED))
-						: Optional.empty();
+						? Optional.of(availability(circumstances().with(FailureDomains.SHARED))) : Optional.empty();
 	}
 
 	public Survival survival() {

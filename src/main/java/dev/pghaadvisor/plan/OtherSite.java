@@ -45,6 +45,11 @@ public record OtherSite(ClusterPlan own, Shape shape, Inventory inventory) {
 				? inventory.otherSite(shape, settings.value(StandbySize.CHOICE)).orElse(null) : null;
 	}
 
+	/** Returns whether there is a standby that outlives the first site. */
+	public static boolean isInAnotherSite(ClusterPlan plan) {
+		return of(plan).isPresent() && !plan.advice().answers().is("sites", "one");
+	}
+
 	public static boolean isWanted(ClusterPlan plan) {
 		return plan.advice().settings().value(Standby.CHOICE) != Standby.NONE;
 	}

@@ -41,7 +41,7 @@ public record Restore(int gigabytes, int link, int copies, double cloneSeconds) 
 	 * leader's, while restore.sh lets it clone the leader afterwards.
 	 */
 	public static Restore of(ClusterPlan plan) {
-		int link = plan.inventory().get(InventoryFields.BACKUP_LINK_MBIT);
+		int link = plan.inventory().find(InventoryFields.BACKUP_LINK_MBIT).orElse(InventoryFields.USUAL_LINK_MBIT);
 		if (!plan.synchronous().strict()) {
 			return new Restore(plan.databaseGb(), link, 1);
 		}

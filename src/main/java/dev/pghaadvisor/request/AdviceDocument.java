@@ -7,7 +7,7 @@ import java.util.OptionalDouble;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assessment;
-import dev.pghaadvisor.forecast.availability.Availability;
+import dev.pghaadvisor.forecast.availability.YearlyDowntime;
 import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.forecast.requirement.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -130,11 +130,10 @@ public record AdviceDocument(@Nullable String design, @Nullable String footprint
 
 		static SizeDocument of(Assessment size, boolean recommended) {
 			Forecast lost = size.outage().lost();
-			Availability year = size.availability();
+			YearlyDowntime year = size.availability().downtime();
 			return new SizeDocument(size.shape().size(), size.shape().design().id(), recommended,
 					size.shape().nodes().hosts(), size.shape().services(), lost.expected(), lost.worst(),
-					tenths(size.loss().seconds()), year.percent(),
-					tenths((year.machineSeconds() + year.peopleSeconds()) / 60));
+					tenths(size.loss().seconds()), year.percent().toString(), tenths(year.exactMinutes()));
 		}
 
 		private static double tenths(double number) {

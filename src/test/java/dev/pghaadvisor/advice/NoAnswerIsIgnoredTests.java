@@ -87,7 +87,7 @@ class NoAnswerIsIgnoredTests {
 				recommendation.explanation()
 					.sizeOptions()
 					.stream()
-					.map((sizeOption) -> sizeOption.availability().budgetSeconds())
+					.map((sizeOption) -> sizeOption.availability().target())
 					.toList(),
 				recommendation.advice().settings().asMap(),
 				recommendation.warnings().stream().map((each) -> each.message().english()).toList(),

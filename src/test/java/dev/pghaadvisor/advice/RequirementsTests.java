@@ -41,7 +41,7 @@ class RequirementsTests {
 			hosts=one&backups=none | availability | consequence | backups=host
 			hosts=one&host-failures=one | host-failures | missed | hosts=two
 			hosts=one&criticality=internal&rto=hour | rto | not-covered | hosts=two
-			availability=99.99 | availability | missed | team=dba-on-call
+			availability=99.99 | availability | missed | sites=two&team=pager
 			rto=30s | rto | missed | rto=45s
 			sites=two&hosts=three | hosts | met | ''
 			sites=two&hosts=two-and-witness | hosts | met | ''
@@ -49,8 +49,8 @@ class RequirementsTests {
 			hosts=two&rto=hour&backups=own&team=dba-on-call | rto | met | ''
 			network=routed&hosts=three | hosts | met | ''
 			network=routed&hosts=three&drivers=single-host | drivers | not-covered | hosts=five
-			platform=rhel-9&existing-data=same | existing-data | not-covered | ''
-			platform=rhel-9&sites=two | sites | missed | ''
+			platform=rhel-9&existing-data=same | existing-data | not-covered | platform=debian-13
+			platform=rhel-9&sites=two | sites | missed | platform=debian-13
 			routing=pooling&pooler=none | routing | not-covered | pooler=session
 			""")
 	void aVerdictComesWithTheSmallestChange(String query, String question, String status, String change) {
@@ -138,7 +138,7 @@ class RequirementsTests {
 	void moreCopiesNeverRateWorse(String query) {
 		assertThat(Stream.of("hosts=three", "hosts=two&backups=s3", "hosts=one", "hosts=one&backups=none")
 			.map((layout) -> wizard(layout + "&" + query, Map.of()).assessment().availability())
-			.map((year) -> year.machineSeconds() + year.peopleSeconds())).isSorted();
+			.map((year) -> year.downtime().exactMinutes())).isSorted();
 	}
 
 	@Test

@@ -183,7 +183,7 @@ class SearchPropertiesTests {
 		return switch (limit) {
 			case "rto" -> cluster.outage().unbounded() ? Double.POSITIVE_INFINITY : cluster.outage().seconds();
 			case "rpo" -> cluster.shape().single() ? Double.POSITIVE_INFINITY : lossInOneFailure(cluster.loss());
-			default -> 100 - Double.parseDouble(cluster.availability().percent());
+			default -> cluster.availability().downtime().minutes();
 		};
 	}
 

@@ -273,7 +273,7 @@ class OneMeaningTests {
 	@Test
 	void anUnmetTargetOnlyCountsIfItWasStated() {
 		assertThat(this.mvc.get().uri("/advice?availability=99.9&team=none")).bodyText()
-			.contains(said("decision.score", 0, 1), "Missed:")
+			.contains("Missed:")
 			.doesNotContain(said("decision.as-good"));
 		assertThat(this.mvc.get().uri("/advice?team=none")).bodyText()
 			.contains("No design reaches 99.9%")

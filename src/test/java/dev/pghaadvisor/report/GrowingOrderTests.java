@@ -9,6 +9,7 @@ import dev.pghaadvisor.plan.Disk;
 import dev.pghaadvisor.plan.inventory.Hardware;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class GrowingOrderTests {
 
 	@ParameterizedTest
-	@ValueSource(ints = { 24, 39, 49, 50, 149, 299, 499, 500, 599, 699, 849, 999, 1999, 3999, 7999, 15_999 })
+	@ValueSource(ints = { 49, 50, 99, 149, 299, 499, 500, 599, 699, 849, 999, 1999, 3999, 7999, 15_999 })
 	void oneMoreGigabyteDoublesNoFigure(int gigabytes) {
 		List<Integer> before = figures(gigabytes);
 		List<Integer> after = figures(gigabytes + 1);
@@ -33,8 +34,20 @@ class GrowingOrderTests {
 		assertThat(figures(10_000).get(1)).isGreaterThan(2 * figures(501).get(1));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "small, 45", "small, 50", "medium, 450", "medium, 500", "large, 1000" })
+	void aTypedSizeNeedsNoMoreThanTheAssumedSizeAboveIt(String workload, int gigabytes) {
+		ClusterPlan assumed = Recommendations.ADVISOR.evaluate(Map.of("workload", workload), Map.of()).plan();
+		ClusterPlan typed = Recommendations.ADVISOR.evaluate(Map.of(), Map.of("databaseSizeGb", gigabytes)).plan();
+		assertThat(Hardware.of(assumed.inventory()).covers(Hardware.of(typed.inventory()))).isTrue();
+		assertThat(Disk.backupGb(typed)).isLessThanOrEqualTo(Disk.backupGb(assumed));
+	}
+
 	private static List<Integer> figures(int gigabytes) {
-		ClusterPlan plan = Recommendations.ADVISOR.evaluate(Map.of(), Map.of("databaseSizeGb", gigabytes)).plan();
+		// The connections that we assume change with the size's class.
+		ClusterPlan plan = Recommendations.ADVISOR
+			.evaluate(Map.of("connections", "under-100"), Map.of("databaseSizeGb", gigabytes))
+			.plan();
 		Hardware host = Hardware.of(plan.inventory());
 		return List.of(host.cores(), host.memoryGb(), host.walDiskGb(), Disk.dataGb(plan), Disk.backupGb(plan));
 	}

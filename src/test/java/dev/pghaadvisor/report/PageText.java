@@ -36,13 +36,15 @@ record PageText(String query, String html) {
 	}
 
 	/**
-	 * Sentences are the same if they only differ in figures, hosts or the requirements
-	 * that they name.
+	 * Sentences are the same if they only differ in figures, hosts, or the causes and
+	 * requirements that they name.
 	 */
 	private static Stream<String> kinds(List<String> lines) {
 		return lines.stream()
 			.flatMap((line) -> Stream.of(line.split("(?<=[.?!;]) |(?<=^In return:|[.] In return:) ")))
 			.map((one) -> one.replaceAll(HOST + "(?:(?:,| and| or) " + HOST + ")*", "HOSTS")
+				.replaceAll("about \\d+½? (?:minutes|hours|days)|\\d+ (?:h|min) \\d+ (?:min|s)\\b", "TIME")
+				.replaceAll("causes are “.*”", "CAUSES")
 				.replaceAll("\\d+(?:\\.\\d+)?(?: (?:s|min|h)\\b)?", "N")
 				.replaceAll("requirements? “.*”( isn't| aren't)?", "REQUIREMENTS")
 				.replaceAll("^(Missed|Not covered): [\\w ]+\\.$", "$1: REQUIREMENT."));

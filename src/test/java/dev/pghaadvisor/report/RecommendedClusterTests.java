@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.component.Components;
+import dev.pghaadvisor.forecast.availability.Event;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.report.document.Brief;
 import dev.pghaadvisor.report.view.DesignReasons;
@@ -25,22 +26,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RecommendedClusterTests {
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			hosts=two | full-2w | 3 | replication=sync&watchdog=softdog
-			hosts=two&network=aws | simple-2w | 3 | backups=witness
-			hosts=two&platform=rhel-9&monitoring=none | full-2w | 3 | backups=witness
-			hosts=two&rto=hour&backups=own&team=dba-on-call | simple-1 | 2 | watchdog=none
-			criticality=internal&sites=two&hosts=two&team=dba-on-call | simple-1 | 3 | hosts=two
-			criticality=mission-critical&platform=debian-12 | full-3 | 4 | replication=sync
-			criticality=mission-critical&sites=two-and-witness | full-4w | 6 | replication=strict
-			criticality=internal&availability=99.99&team=dba-on-call | full-3 | 4 | replication=strict
-			criticality=internal&host-failures=two | simple-4w | 5 | replication=strict
-			criticality=internal&host-failures=two&rpo=minutes | simple-3db_etcd-2etcd | 5 | backups=witness
-			write-load=heavy | full-3 | 4 | replication=strict
-			without-standby=continue | full-3 | 4 | replication=sync
-			read-scaling=now&work=mixed | full-3 | 4 | read-age=reports
-			read-scaling=now&reporting=replica | full-3 | 4 | read-fallback=leader
-			""")
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					hosts=two | full-2w | 3 | replication=sync&watchdog=softdog
+					hosts=two&network=aws | simple-2w | 3 | backups=witness
+					hosts=two&platform=rhel-9&monitoring=none | full-2w | 3 | backups=witness
+					hosts=two&rto=hour&backups=own&team=dba-on-call | simple-1 | 2 | watchdog=none
+					criticality=internal&sites=two&hosts=two&team=dba-on-call | simple-1 | 3 | hosts=two
+					criticality=mission-critical&platform=debian-12 | full-3 | 4 | replication=sync
+					criticality=mission-critical&sites=two-and-witness | full-4w | 6 | replication=strict
+					criticality=internal&availability=99.99&team=dba-on-call&monitoring=prometheus | full-3 | 4 | replication=strict
+					criticality=internal&host-failures=two | simple-4w | 5 | replication=strict
+					criticality=internal&host-failures=two&rpo=minutes | simple-3db_etcd-2etcd | 5 | backups=witness
+					write-load=heavy | full-3 | 4 | replication=strict
+					without-standby=continue | full-3 | 4 | replication=sync
+					read-scaling=now&work=mixed | full-3 | 4 | read-age=reports
+					read-scaling=now&reporting=replica | full-3 | 4 | read-fallback=leader
+					""")
 	void meetsEveryNeedAndIsRebuiltFromItsRecord(String query, String size, int machines, String settings) {
 		Recommendation advice = consult(query, Map.of());
 		ReportView view = view(advice);
@@ -72,7 +74,7 @@ class RecommendedClusterTests {
 	@CsvSource({ "hosts=two&backups=own&rto=60s, {action.pair}; {action.add-haproxy}",
 			"hosts=two&sites=two&rto=60s, {action.sites.two-and-witness}; {action.pair}; {action.add-haproxy}",
 			"network=other-cloud&load-balancer=none&drivers=single-host, {action.load-balancer.existing}",
-			"availability=99.99, {action.team.dba-on-call}", "hosts=two&rpo=zero, {action.databases:3}",
+			"availability=99.99&sites=three, {action.team.pager}", "hosts=two&rpo=zero, {action.databases:3}",
 			"read-scaling=now&read-age=minutes&rto=60s, {action.read-age.reports}" })
 	void aRemedyIsOneActionThatMeetsEverything(String query, @Worded String label) {
 		ReportView.Fix fix = view(consult(query, Map.of())).decision().unmet().get(0).fix();
@@ -90,7 +92,7 @@ class RecommendedClusterTests {
 
 	@ParameterizedTest
 	@CsvSource({ "hosts=one, one-server-has-the-only-copy", "routing=pooling, commits-wait-without-a-replica",
-			"hosts=two, sync-continues-alone" })
+			"hosts=two, pair-continues-alone" })
 	void theMainRiskIsAboutThisCluster(String query, String rule) {
 		assertThat(new Brief(view(consult(query, Map.of()))).furtherRisks()).extracting(ReportView.Notice::rule)
 			.startsWith(rule);
@@ -124,7 +126,9 @@ class RecommendedClusterTests {
 	@Test
 	void theTimeToRepairAServerFollowsTheSize() {
 		// 9000 GB take 20 hours at 1 Gbit/s, plus the restart.
-		assertThat(consult("", Map.of("databaseSizeGb", 9000)).assessment().repairHours()).isEqualTo(21);
+		assertThat(consult("hosts=one", Map.of("databaseSizeGb", 9000)).assessment()
+			.repair(Event.TWO_HOSTS)
+			.minutesOnCall()).isEqualTo(21 * 60);
 	}
 
 	private static Recommendation consult(String query, Map<String, ?> inventory) {

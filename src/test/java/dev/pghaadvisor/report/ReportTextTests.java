@@ -23,17 +23,17 @@ class ReportTextTests {
 					host-failures=two | {row.machines.spare} |
 					hosts=one&replication=quorum&rpo=minutes&write-load=low | {action.pair} | {remedy.none}
 					criticality=revenue&etcd=existing&network=gcp&read-age=minutes&read-scaling=now&replication=strict&rto=30s&second-site=three&sites=distant&write-load=heavy | {action.rto.60s} | {action.rto.minutes}
-							criticality=business | {recovery.restore} | Either
-					criticality=business | You can lose committed transactions | your target is
+							criticality=business | {recovery.restore} |
+					criticality=business | You can lose committed transactions | is within our estimate
 					criticality=business | {recovery.until-freed} | earlier files
 					criticality=internal&rpo=minutes | {trade.writes-stop} | {action.replication.sync}
-					availability=best-effort | {tile.leaves-out} |
+					availability=best-effort | {tile.average} |
 					availability=99.99 | {row.decides.strict-sla-favours-full} | article
 					hosts=two | {third-machine.message} | No backups
-					hosts=one | {decision.score:1:1} | Consequence
-					hosts=one&backups=none&availability=99.9 | {verdict.availability.only-copy} | depends on who is on call
+					hosts=one | {price.one-server} | Consequence
+					hosts=one&backups=none&availability=99.9 | {event.title.server-lost} | {event.title.mistake}
 					hosts=one&backups=none&criticality=internal | {price.one-server} |
-					team=dba-on-call&failure-domains=shared | {recovery.until-rebuilt} | depends on who is on call
+					team=dba-on-call&failure-domains=shared | {recovery.until-rebuilt} | {recovery.wait}
 					drivers=multi-host&sites=two-and-witness&hosts=three | only have one replica |
 					hosts=one | {row.entry.direct} | our defaults
 					hosts=two&backups=own | {price.promotion} | usually none
@@ -45,7 +45,7 @@ class ReportTextTests {
 					sites=three | {recovery.if.leaders-site} | {recovery.if.site}
 					sites=three | {limit.distance} | hypervisor
 					sites=two-and-witness | {limit.distance.databases} | hypervisor
-					platform=rhel-9 | {tile.leaves-out} | Consequence
+					platform=rhel-9 | {tile.average} | Consequence
 					platform=ubuntu-24 | {platform.not-tried.project} | PGDG
 					sites=three | {row.entry.one-subnet} |
 					sites=three | {order.site:site2} |

@@ -73,7 +73,7 @@ class SmallestClusterTests {
 			.containsExactlyElementsOf(
 					Stream.of(questions.split(" ")).map((question) -> question + " consequence").toList());
 		assertThat(view.decision().unmet()).isEmpty();
-		assertThat(view.toString()).doesNotContain(existing("Your limit is"), said("miss.year"),
+		assertThat(view.toString()).doesNotContain(existing("Your limit is"), said("miss.year.change"),
 				existing("managed PostgreSQL"), said("action.platform.debian-13"));
 		assertThat(view.tiles()).noneMatch(ReportView.Tile::missed);
 	}
@@ -121,7 +121,8 @@ class SmallestClusterTests {
 				.evaluate(Recommendations.answers("hosts=one"), Map.of("databaseSizeGb", size))
 				.assessment()
 				.availability()
-				.peopleSeconds()))
+				.downtime()
+				.exactMinutes()))
 			.doesNotHaveDuplicates()
 			.isSorted();
 	}

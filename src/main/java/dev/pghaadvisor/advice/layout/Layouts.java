@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 import dev.pghaadvisor.advice.intent.AskedLayout;
+import dev.pghaadvisor.plan.PlanChoices;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Balancer;
@@ -14,6 +15,7 @@ import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
 import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -87,7 +89,38 @@ public final class Layouts {
 
 	/** The sizes that the answers allow, the most preferred first. */
 	public List<Nodes> sizes(Answers answers) {
-		return Sizes.of(this.book, ruled(answers)).toList();
+		Advice ruled = ruled(answers);
+		return Sizes.of(this.book, ruled).map((size) -> onExistingEtcd(size, ruled)).distinct().toList();
+	}
+
+	/**
+	 * Users who have an etcd order no host or disk for another. Hosts that come without
+	 * its endpoints still get their own.
+	 */
+	private Nodes onExistingEtcd(Nodes size, Advice ruled) {
+		boolean costsHardware = size.dedicated(Role.ETCD) > 0 || ruled.answers().is("layers", "separate")
+				|| ruled.settings().value(PlanChoices.OWN_ETCD_DISK);
+		if (!costsHardware || !canUseExistingEtcd(ruled)) {
+			return size;
+		}
+		Nodes smaller = new Nodes(OwnLayout.withoutEtcd(size, 0));
+		int entered = this.asked.hosts().size();
+		Built running = this.asked.running();
+		if (running != null) {
+			return running.nodes().has(Role.ETCD) ? size : smaller;
+		}
+		return (entered == 0 || this.asked.existingEtcd() && entered == smaller.hosts()) ? smaller : size;
+	}
+
+	/**
+	 * A standby site needs its own etcd, and so does an old Patroni. A witness that the
+	 * user named stays.
+	 */
+	private static boolean canUseExistingEtcd(Advice ruled) {
+		Answers answers = ruled.answers();
+		return answers.is("etcd", "existing") && answers.is("sites", "one", "three")
+				&& answers.is("hosts", "three", "five", "eight-or-more")
+				&& Platform.of(ruled.settings()).etcdApi() == Platform.EtcdApi.V3;
 	}
 
 	/**
@@ -96,7 +129,8 @@ public final class Layouts {
 	 */
 	public boolean separatesLayers(Answers answers) {
 		Nodes least = Sizes.least(this.book, ruled(answers));
-		return least.dedicated(Role.HAPROXY) > 0 || !least.etcdOnDatabaseHosts();
+		boolean onlyProxiesToSeparate = answers.is("layers", "separate") && canUseExistingEtcd(ruled(answers));
+		return least.dedicated(Role.HAPROXY) > 0 || !least.etcdOnDatabaseHosts() || onlyProxiesToSeparate;
 	}
 
 	/** The layout for one of the {@link Sizes}. */

@@ -30,7 +30,7 @@ public final class Standing {
 	public static boolean isPreferred(Trial later, Trial best) {
 		Set<String> ignored = new HashSet<>();
 		if (tradesDurabilityForSeconds(later, best)) {
-			ignored.add("rto");
+			ignored.addAll(List.of("rto", "availability"));
 		}
 		if (onlyHidesDataLoss(later, best)) {
 			ignored.add("rpo");
@@ -53,8 +53,8 @@ public final class Standing {
 	}
 
 	/**
-	 * A less durable cluster never wins by seconds of outage. A remedy can still offer
-	 * it.
+	 * A less durable cluster never wins by seconds of outage, or by a faster restore. A
+	 * remedy can still offer it.
 	 */
 	private static boolean tradesDurabilityForSeconds(Trial later, Trial best) {
 		return later.isLessDurableThan(best) && !canStopWrites(best);

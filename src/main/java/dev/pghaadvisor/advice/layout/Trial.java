@@ -19,6 +19,7 @@ import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.Probes;
+import dev.pghaadvisor.plan.inventory.RestoreInputs;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -61,9 +62,9 @@ public final class Trial {
 	 * @param fastProbes whether the user's own load balancer checks as often as we
 	 * suggest
 	 */
-	public static Optional<Trial> of(Layout layout, boolean fastProbes) {
+	public static Optional<Trial> of(Layout layout, RestoreInputs typed, boolean fastProbes) {
 		try {
-			Inventory example = Inventory.example(layout.shape());
+			Inventory example = typed.onto(Inventory.example(layout.shape()));
 			Inventory inventory = fastProbes ? Probes.suggest(layout.shape(), example) : example;
 			return Optional
 				.of(new Trial(Assessment.of(ClusterPlan.sketch(layout.advice(), layout.shape(), inventory))));
@@ -179,8 +180,8 @@ public final class Trial {
 
 	public boolean isCloseToAvailabilityTarget() {
 		Availability year = this.assessment.availability();
-		double downtime = year.machineSeconds() + year.peopleSeconds();
-		return Math.abs(downtime - year.budgetSeconds()) < DESIGN_SHARE * downtime;
+		double minutes = year.downtime().exactMinutes();
+		return year.target().allows((1 - DESIGN_SHARE) * minutes) != year.target().allows((1 + DESIGN_SHARE) * minutes);
 	}
 
 	/**

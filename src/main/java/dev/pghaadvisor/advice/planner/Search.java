@@ -15,6 +15,7 @@ import dev.pghaadvisor.advice.layout.Standing;
 import dev.pghaadvisor.advice.layout.Subject;
 import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.plan.inventory.Built;
+import dev.pghaadvisor.plan.inventory.RestoreInputs;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
@@ -29,6 +30,8 @@ final class Search {
 
 	private final boolean suggestsProbes;
 
+	private final RestoreInputs typed;
+
 	private final Map<List<Object>, Answers> adjusted = new HashMap<>();
 
 	private final Map<Advice, Optional<Trial>> judged = new IdentityHashMap<>();
@@ -37,6 +40,7 @@ final class Search {
 		this.open = new OpenAnswers(intent);
 		this.preferred = this.open.preferred();
 		this.suggestsProbes = !intent.isSettled();
+		this.typed = RestoreInputs.in(intent.fields());
 	}
 
 	Answers preferredAnswers() {
@@ -164,7 +168,8 @@ final class Search {
 	 * Judges a layout on example hosts. Returns empty if the other settings rule it out.
 	 */
 	Optional<Trial> judge(Layout layout) {
-		return this.judged.computeIfAbsent(layout.advice(), (advice) -> Trial.of(layout, this.suggestsProbes));
+		return this.judged.computeIfAbsent(layout.advice(),
+				(advice) -> Trial.of(layout, this.typed, this.suggestsProbes));
 	}
 
 }

@@ -3,9 +3,6 @@ package dev.pghaadvisor.forecast.availability;
 import java.util.EnumMap;
 import java.util.Map;
 
-import dev.pghaadvisor.forecast.outage.SingleServer;
-import dev.pghaadvisor.forecast.survival.ServerLoss;
-import dev.pghaadvisor.plan.shape.Shape;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +17,6 @@ public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes
 	/** The maximum number of events per year, which is one a day in a leap year. */
 	public static final int MAX_PER_YEAR = 366;
 
-	/** One week in minutes. */
-	public static final int MAX_MINUTES = 7 * 24 * 60;
-
 	/**
 	 * @throws IllegalArgumentException if a number is missing, superfluous or out of
 	 * range
@@ -32,7 +26,7 @@ public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes
 		minutes = Map.copyOf(minutes);
 		for (Event event : Event.values()) {
 			check(event, perYear.get(event), true, MAX_PER_YEAR);
-			check(event, minutes.get(event), event.people(), MAX_MINUTES);
+			check(event, minutes.get(event), event.people(), event.mostMinutes());
 		}
 	}
 
@@ -46,18 +40,13 @@ public record Assumptions(Map<Event, Double> perYear, Map<Event, Double> minutes
 		}
 	}
 
-	public static Assumptions usual(Shape shape, Team team, FailureDomains domains, ServerLoss loss) {
-		return usual(shape, team, domains, loss, SingleServer.REPAIR_MINUTES / 60);
-	}
-
-	public static Assumptions usual(Shape shape, Team team, FailureDomains domains, ServerLoss loss, long repairHours) {
+	public static Assumptions usual(Circumstances cluster) {
 		Map<Event, Double> perYear = new EnumMap<>(Event.class);
 		Map<Event, Double> minutes = new EnumMap<>(Event.class);
 		for (Event event : Event.values()) {
-			perYear.put(event, event.perYear(shape, domains));
+			perYear.put(event, cluster.perYear(event));
 			if (event.people()) {
-				minutes.put(event,
-						Math.min(MAX_MINUTES, event.minutes(shape, domains, loss, repairHours) + team.wait(event)));
+				minutes.put(event, cluster.minutes(event));
 			}
 		}
 		return new Assumptions(perYear, minutes);

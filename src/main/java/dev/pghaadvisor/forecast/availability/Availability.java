@@ -1,28 +1,23 @@
 package dev.pghaadvisor.forecast.availability;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.outage.Forecast;
+import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.forecast.outage.SingleServer;
-import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.text.Decimal;
 import dev.pghaadvisor.text.Message;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The yearly downtime budget and the expected downtime. All frequencies and repair times
- * are assumptions and are labelled as such.
+ * The expected downtime in a year, and the user's target. All frequencies and repair
+ * times are assumptions and are labelled as such.
  *
- * @param target the availability target, such as 99.9, or best-effort for no target
- * @param budgetSeconds downtime allowed in 365 days, or 0 without a target
  * @param terms causes of downtime
  */
-public record Availability(String target, double budgetSeconds, List<Term> terms) {
-
-	private static final double YEAR = 365 * 24 * 3600.0;
+public record Availability(Promise target, List<Term> terms) {
 
 	private static final double MINUTE = 60;
 
@@ -32,9 +27,8 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 	 * @param event the event's title
 	 * @param perYear assumed occurrences per year
 	 * @param seconds forecast or assumed duration of each occurrence
-	 * @param people whether the event needs a manual repair
 	 */
-	public record Term(Message event, double perYear, double seconds, boolean people) {
+	public record Term(Message event, double perYear, double seconds) {
 
 		/** Yearly downtime in seconds. */
 		public double total() {
@@ -47,65 +41,79 @@ public record Availability(String target, double budgetSeconds, List<Term> terms
 		terms = List.copyOf(terms);
 	}
 
-	public static Availability of(Promise promise, Shape shape, List<Forecast> forecasts, Assumptions assumptions) {
-		return new Availability(promise.id(), promise.secondsOf(YEAR),
+	public static Availability of(Promise target, Circumstances cluster, List<Forecast> forecasts,
+			Assumptions assumptions) {
+		return new Availability(target,
 				Arrays.stream(Event.values())
-					.filter((event) -> event.concerns(shape))
-					.map((event) -> new Term(event.title(shape), assumptions.perYear(event),
-							event.people() ? assumptions.minutes(event) * MINUTE
-									: seconds(event, shape, forecasts, assumptions),
-							event.people()))
+					.filter((event) -> event.concerns(cluster.shape()))
+					.map((event) -> new Term(event.title(cluster.shape()), assumptions.perYear(event),
+							seconds(event, cluster, forecasts, assumptions)))
 					.toList());
 	}
 
 	/** If writes wait for a failed host, the outage lasts until the host is repaired. */
-	private static double seconds(Event event, Shape shape, List<Forecast> forecasts, Assumptions assumptions) {
-		if (shape.single() && event != Event.CRASH) {
+	private static double seconds(Event event, Circumstances cluster, List<Forecast> forecasts,
+			Assumptions assumptions) {
+		if (event == Event.SITE) {
+			return siteOutageSeconds(assumptions.minutes(event), cluster, forecasts);
+		}
+		if (event.people()) {
+			return assumptions.minutes(event) * MINUTE;
+		}
+		if (cluster.shape().single() && event != Event.CRASH) {
 			return SingleServer.REBOOT_MINUTES * MINUTE;
 		}
-		Forecast forecast = forecasts.stream()
-			.filter((one) -> one.scenario() == event.scenario())
-			.findFirst()
-			.orElseThrow();
+		Forecast forecast = forecastOf(event.scenario(), forecasts);
 		return forecast.unbounded() ? assumptions.minutes(Event.TWO_HOSTS) * MINUTE : forecast.expected();
 	}
 
-	/** Yearly downtime from automatic recovery, in seconds. */
-	public double machineSeconds() {
-		return this.terms.stream().filter((term) -> !term.people()).mapToDouble(Term::total).sum();
+	/** Ends when the site is back or another one has taken over, whichever is first. */
+	private static double siteOutageSeconds(double minutesUntilBack, Circumstances cluster, List<Forecast> forecasts) {
+		double promotion = Math.min(minutesUntilBack, SingleServer.PROMOTION_MINUTES);
+		return switch (cluster.safeguards().takeover()) {
+			case NONE -> minutesUntilBack * MINUTE;
+			case BY_HAND -> (cluster.team().waitMinutesUpTo(minutesUntilBack - promotion) + promotion) * MINUTE;
+			case AUTOMATIC -> Math.min(minutesUntilBack * MINUTE, forecastOf(Scenario.SITE_CUT, forecasts).expected());
+		};
 	}
 
-	/** Yearly downtime from manual repairs, in seconds. */
-	public double peopleSeconds() {
-		return this.terms.stream().filter(Term::people).mapToDouble(Term::total).sum();
+	private static Forecast forecastOf(@Nullable Scenario scenario, List<Forecast> forecasts) {
+		return forecasts.stream().filter((one) -> one.scenario() == scenario).findFirst().orElseThrow();
 	}
 
-	/**
-	 * Returns whether the total downtime is within the budget. The result is always true
-	 * if there is no target.
-	 */
+	public YearlyDowntime downtime() {
+		return new YearlyDowntime(this.terms.stream().mapToDouble(Term::total).sum() / MINUTE);
+	}
+
+	public boolean hasTarget() {
+		return this.target != Promise.BEST_EFFORT;
+	}
+
 	public boolean fits() {
-		return this.budgetSeconds == 0 || machineSeconds() + peopleSeconds() <= this.budgetSeconds;
+		return this.target.allows(downtime().exactMinutes());
 	}
 
-	/** The target in percent, or 0 if the user has none. */
-	public Decimal promised() {
-		return Decimal.of((this.budgetSeconds > 0) ? this.target : "0");
+	/** The two events that cost the most time. */
+	public List<Message> largestCauses() {
+		return this.terms.stream()
+			.filter((term) -> term.total() > 0)
+			.sorted(Comparator.comparing(Term::total).reversed())
+			.limit(2)
+			.map(Term::event)
+			.toList();
 	}
 
-	/**
-	 * Estimated availability as a percentage. The assumptions are guesses, so the result
-	 * is rounded down to a figure that SLAs use.
-	 */
-	public String percent() {
-		BigDecimal exact = BigDecimal.valueOf(Math.max(0, 100 - (machineSeconds() + peopleSeconds()) / YEAR * 100));
-		return Stream.of("99.999", "99.99", "99.95")
-			.filter((level) -> exact.compareTo(new BigDecimal(level)) >= 0)
-			.findFirst()
-			.orElseGet(() -> exact.min(new BigDecimal("99.9"))
-				.setScale(1, RoundingMode.FLOOR)
-				.stripTrailingZeros()
-				.toPlainString());
+	/** Compares the estimate with the target, and names the causes of a miss. */
+	public Message verdict() {
+		if (!hasTarget()) {
+			return Message.of("verdict.availability.estimate.unasked", downtime().words());
+		}
+		Decimal percent = Decimal.of(this.target.id());
+		if (fits()) {
+			return Message.of("verdict.availability.estimate", downtime().words(), percent, this.target.allowance());
+		}
+		return Message.of("verdict.availability.causes", downtime().words(), percent, this.target.allowance(),
+				largestCauses().size(), Message.quoted(largestCauses()));
 	}
 
 }

@@ -1,8 +1,6 @@
 package dev.pghaadvisor.forecast.availability;
 
 import dev.pghaadvisor.forecast.outage.Scenario;
-import dev.pghaadvisor.forecast.outage.SingleServer;
-import dev.pghaadvisor.forecast.survival.ServerLoss;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +20,13 @@ public enum Event {
 
 	DISK_FULL("disk-full", null, 0.1, 60),
 
-	MISTAKE("mistake", null, 0.5, 30);
+	MISTAKE("mistake", null, 0.5, 30),
+
+	RESTORE("restore", null, 0.05, 0),
+
+	SITE("site", null, 0.05, 8 * 60);
+
+	private static final int WEEK_MINUTES = 7 * 24 * 60;
 
 	private final String id;
 
@@ -54,6 +58,8 @@ public enum Event {
 			case ENTRY_POINT -> "event.title.entry-point";
 			case DISK_FULL -> "event.title.disk-full";
 			case MISTAKE -> "event.title.mistake";
+			case RESTORE -> "event.title.restore";
+			case SITE -> "event.title.site";
 		});
 	}
 
@@ -74,8 +80,10 @@ public enum Event {
 			case ENTRY_POINT -> Message.of("event.entry-point");
 			case DISK_FULL -> Message.of("event.disk-full");
 			case MISTAKE -> Message.of("event.mistake");
+			case RESTORE -> Message.of("event.restore");
+			case SITE -> Message.of("event.site");
 		};
-		return estimate.then(Message.of("event.wait").when(people() && !happensInOfficeHours()));
+		return estimate.then(Message.of("event.wait").when(waitsForStaff()));
 	}
 
 	/**
@@ -92,34 +100,24 @@ public enum Event {
 		return this.scenario;
 	}
 
-	/**
-	 * Returns whether an operator causes the event and can start the repair immediately.
-	 */
-	boolean happensInOfficeHours() {
-		return this == MISTAKE;
+	/** Whoever makes a mistake is already at work, and a site comes back without us. */
+	boolean waitsForStaff() {
+		return this == TWO_HOSTS || this == ENTRY_POINT || this == DISK_FULL;
 	}
 
-	/** Hosts on shared hardware fail together as often as one server fails for good. */
-	double perYear(Shape shape, FailureDomains domains) {
-		if (this != TWO_HOSTS) {
-			return this.perYear;
-		}
-		return (shape.single() || domains == FailureDomains.SHARED) ? 0.2
-				: shape.nodes().survivesTwo() ? 0.01 : this.perYear;
+	double usualPerYear() {
+		return this.perYear;
+	}
+
+	double usualMinutes() {
+		return this.minutes;
 	}
 
 	/**
-	 * @param loss what a single server takes with it
+	 * The longest time that an assumption can have. Only a restore can outlast a week.
 	 */
-	double minutes(Shape shape, FailureDomains domains, ServerLoss loss, long repairHours) {
-		if (this != TWO_HOSTS || !shape.single() && domains != FailureDomains.SHARED) {
-			return this.minutes;
-		}
-		if (shape.single() && loss == ServerLoss.EVERYTHING) {
-			return Assumptions.MAX_MINUTES;
-		}
-		return (loss == ServerLoss.LATEST_COMMITS && domains != FailureDomains.SHARED) ? SingleServer.PROMOTION_MINUTES
-				: shape.single() ? 60 * repairHours : SingleServer.REPAIR_MINUTES;
+	public int mostMinutes() {
+		return (this == RESTORE) ? YearlyDowntime.YEAR : WEEK_MINUTES;
 	}
 
 }

@@ -3,6 +3,7 @@ package dev.pghaadvisor.forecast.availability;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
+import dev.pghaadvisor.text.Message;
 
 /** The availability target. */
 public enum Promise implements Named {
@@ -26,12 +27,20 @@ public enum Promise implements Named {
 		return this.id;
 	}
 
-	/**
-	 * Returns the downtime allowed in the given period, in seconds, or 0 if there is no
-	 * target.
-	 */
-	double secondsOf(double period) {
-		return period * (100 - this.percent) / 100;
+	/** Best effort allows any downtime. */
+	public boolean allows(double minutesPerYear) {
+		return this == BEST_EFFORT || minutesPerYear <= YearlyDowntime.YEAR * (100 - this.percent) / 100;
+	}
+
+	/** The downtime that the target allows in a year. */
+	public Message allowance() {
+		return Message.of(switch (this) {
+			case BEST_EFFORT -> "allowance.no-limit";
+			case THREE_NINES -> "allowance.99.9";
+			case THREE_NINES_FIVE -> "allowance.99.95";
+			case FOUR_NINES -> "allowance.99.99";
+			case FIVE_NINES -> "allowance.99.999";
+		});
 	}
 
 }

@@ -1,42 +1,53 @@
 package dev.pghaadvisor.forecast.availability;
 
+import java.util.Arrays;
+import java.util.List;
+
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.questionnaire.Values;
 
-/** The team that operates the database. */
+/** How soon someone responds to an outage. */
 public enum Team implements Named {
 
-	/** Estimate: three days to notice the outage and find help. */
-	NONE(3 * 24 * 60),
+	/** Estimate: it takes up to six days to notice the outage and find help. */
+	NONE(6 * 24, 6 * 24),
 
-	/** Responds during office hours. */
-	GENERALIST(Math.round(untilOfficeHours() * 60)),
+	/** Five 8-hour working days leave four 16-hour nights and a 64-hour weekend. */
+	GENERALIST(7 * 24, 16, 16, 16, 16, 64),
 
-	/** Adds no delay, since repair times already include the response time. */
-	DBA_ON_CALL(0);
+	/** Administrators or developers respond within an hour. */
+	PAGER(1, 1),
+
+	/** Adds no delay, since repair times already include a DBA's response. */
+	DBA_ON_CALL(1);
 
 	public static final Choice.Asked<Team> CHOICE = new Choice.Asked<>("team", Values.of(Team.class));
 
-	private final double wait;
+	private final double periodMinutes;
 
-	Team(double wait) {
-		this.wait = wait;
-	}
-
-	/** The average time until a repair starts, in minutes. */
-	double wait(Event event) {
-		return event.happensInOfficeHours() ? 0 : this.wait;
-	}
+	private final List<Double> gapMinutes;
 
 	/**
-	 * The average number of hours until the office opens, assuming five 8-hour working
-	 * days. A week has four 16-hour nights and a 64-hour weekend. For a failure during a
-	 * night or weekend, the average wait is half of that period.
+	 * @param gapHours the stretches of each period in which no one responds
 	 */
-	private static double untilOfficeHours() {
-		double week = 7 * 24;
-		return (4 * 16 * 16 + 64 * 64) / (2 * week);
+	Team(double periodHours, double... gapHours) {
+		this.periodMinutes = periodHours * 60;
+		this.gapMinutes = Arrays.stream(gapHours).mapToObj((hours) -> hours * 60).toList();
+	}
+
+	/** The average minutes until someone responds. */
+	public long waitMinutes() {
+		return Math.round(waitMinutesUpTo(this.periodMinutes));
+	}
+
+	/** The average wait if it ends by itself after some minutes. */
+	double waitMinutesUpTo(double limit) {
+		// A failure is equally likely at any moment, and waits for the rest of its gap.
+		return this.gapMinutes.stream().mapToDouble((gap) -> {
+			double longest = Math.min(gap, limit);
+			return longest * (gap - longest / 2);
+		}).sum() / this.periodMinutes;
 	}
 
 }

@@ -14,7 +14,7 @@ public record TypedAssumptions(Map<Event, Double> perYear, Map<Event, Double> mi
 		perYear = Map.copyOf(perYear);
 		minutes = Map.copyOf(minutes);
 		perYear.forEach((event, number) -> Assumptions.check(event, number, true, Assumptions.MAX_PER_YEAR));
-		minutes.forEach((event, number) -> Assumptions.check(event, number, event.people(), Assumptions.MAX_MINUTES));
+		minutes.forEach((event, number) -> Assumptions.check(event, number, event.people(), event.mostMinutes()));
 	}
 
 	public Assumptions over(Assumptions usual) {

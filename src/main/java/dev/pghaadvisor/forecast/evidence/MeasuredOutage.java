@@ -12,11 +12,6 @@ public record MeasuredOutage(double least, double most, RecordedLoad load) {
 		Evidence.require(0 <= least && least <= most, "an outage needs at least one run");
 	}
 
-	/** The range of both failures' runs. */
-	public MeasuredOutage and(MeasuredOutage other) {
-		return new MeasuredOutage(Math.min(this.least, other.least), Math.max(this.most, other.most), this.load);
-	}
-
 	public Message words() {
 		if (this.most < 1) {
 			return Message.of("outage.under-a-second");

@@ -54,7 +54,7 @@ public final class Forecasts {
 	private static final double NEXT_REPLICA_FOLLOWS = 4;
 
 	private static final List<Scenario> DECIDING = List.of(Scenario.LEADER_POWEROFF, Scenario.POSTGRES_CRASH,
-			Scenario.SWITCHOVER);
+			Scenario.SWITCHOVER, Scenario.SITE_CUT);
 
 	/** The searches for remedies judge the same few clusters many times. */
 	private static final ConcurrentLruCache<ClusterFacts, List<Forecast>> JUDGED = new ConcurrentLruCache<>(256,
@@ -88,7 +88,12 @@ public final class Forecasts {
 
 	/** The forecast for multi-host clients that bypass the external load balancer. */
 	public static Forecast aroundBalancer(ClusterPlan plan, Scenario scenario) {
-		return of(ClusterFacts.of(plan).aroundBalancer(), List.of(scenario)).get(0);
+		return of(ClusterFacts.of(plan).aroundBalancer(), scenario);
+	}
+
+	/** The forecast for a scenario that applies to the cluster. */
+	public static Forecast of(ClusterFacts facts, Scenario scenario) {
+		return of(facts, List.of(scenario)).get(0);
 	}
 
 	/**

@@ -7,9 +7,9 @@ import java.util.Set;
 
 import dev.pghaadvisor.forecast.availability.Assumptions;
 import dev.pghaadvisor.forecast.availability.Availability;
-import dev.pghaadvisor.forecast.availability.FailureDomains;
+import dev.pghaadvisor.forecast.availability.Circumstances;
 import dev.pghaadvisor.forecast.availability.Promise;
-import dev.pghaadvisor.forecast.availability.Team;
+import dev.pghaadvisor.forecast.availability.Safeguards;
 import dev.pghaadvisor.forecast.outage.ClusterFacts;
 import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.forecast.outage.Forecasts;
@@ -18,6 +18,9 @@ import dev.pghaadvisor.forecast.requirement.Requirement.Status;
 import dev.pghaadvisor.forecast.survival.DataLoss;
 import dev.pghaadvisor.forecast.survival.ServerLoss;
 import dev.pghaadvisor.forecast.survival.Survival;
+import dev.pghaadvisor.plan.Restore;
+import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.Role;
@@ -113,13 +116,20 @@ public record ExistingCluster(ClusterFacts facts, long maximumLag, Set<Trait> tr
 	}
 
 	private Optional<Requirement> availability(Answers answers, List<Forecast> forecasts) {
-		Shape shape = this.facts.shape();
-		Availability year = Availability.of(answers.get(Promise.CHOICE), shape, forecasts, Assumptions.usual(shape,
-				answers.get(Team.CHOICE), answers.get(FailureDomains.CHOICE), ServerLoss.LATEST_COMMITS));
-		return (year.budgetSeconds() > 0) ? Optional
-			.of(new Requirement("availability", year.fits() ? Status.MET : Status.MISSED, Message
-				.of("verdict.availability.estimate", Double.valueOf(year.percent()), Double.valueOf(year.target()))))
-				: Optional.empty();
+		Circumstances cluster = Circumstances.of(this.facts.shape(), answers, safeguards(answers));
+		Availability year = Availability.of(answers.get(Promise.CHOICE), cluster, forecasts,
+				Assumptions.usual(cluster));
+		return Optional.of(new Requirement("availability", year.fits() ? Status.MET : Status.MISSED, year.verdict()))
+			.filter((verdict) -> year.hasTarget());
+	}
+
+	/** The answers stand in for what the files don't show. */
+	private Safeguards safeguards(Answers answers) {
+		boolean backups = has(Trait.RESTORES) || !has(Trait.NO_RESTORE) && !answers.is("backups", "none");
+		Restore restore = new Restore(answers.get(DatabaseSize.CHOICE).gigabytes(), InventoryFields.USUAL_LINK_MBIT, 1);
+		boolean standby = has(Trait.STANDBY_CLUSTER) && !answers.is("sites", "one");
+		return new Safeguards(ServerLoss.LATEST_COMMITS, backups, restore, answers.is("monitoring", "prometheus"),
+				standby ? Safeguards.Takeover.BY_HAND : Safeguards.Takeover.NONE);
 	}
 
 	private Requirement hostFailures(Answers answers) {

@@ -14,7 +14,6 @@ import dev.pghaadvisor.forecast.availability.Event;
 import dev.pghaadvisor.forecast.availability.FailureDomains;
 import dev.pghaadvisor.forecast.availability.RepairTime;
 import dev.pghaadvisor.forecast.availability.Team;
-import dev.pghaadvisor.forecast.availability.TypedAssumptions;
 import dev.pghaadvisor.forecast.client.ReplicaReads;
 import dev.pghaadvisor.forecast.outage.Forecasts;
 import dev.pghaadvisor.forecast.outage.OutageBound;
@@ -22,7 +21,6 @@ import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.forecast.outage.SingleServer;
 import dev.pghaadvisor.forecast.requirement.Requirement.Status;
 import dev.pghaadvisor.forecast.survival.DataLoss;
-import dev.pghaadvisor.forecast.survival.ServerLoss;
 import dev.pghaadvisor.forecast.survival.Survival;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
@@ -70,7 +68,7 @@ public final class Requirements {
 	private record Verdict(String question, Status status, Supplier<Message> reason) {
 	}
 
-	/** The verdicts that count for the score. */
+	/** The verdicts, without the defaults that the other answers rule out. */
 	public static List<Requirement> of(ClusterPlan plan) {
 		return of(Assessment.of(plan)).stream().filter(Requirement::scored).toList();
 	}
@@ -205,23 +203,11 @@ public final class Requirements {
 
 	private void availability() {
 		Availability year = this.cluster.availability();
-		if (year.budgetSeconds() > 0) {
-			add("availability", year.fits() ? Status.MET : Status.MISSED, mainCauseOfDowntime(),
-					Double.valueOf(year.percent()), Double.valueOf(year.target()));
+		// Our default target is no reason for a lab to get backups or a third machine.
+		boolean optional = this.answers.is("criticality", "lab") && !this.answers.isAsked("availability");
+		if (year.hasTarget() && (year.fits() || !optional)) {
+			this.verdicts.add(new Verdict("availability", year.fits() ? Status.MET : Status.MISSED, year::verdict));
 		}
-	}
-
-	/**
-	 * Names no cause if the user has typed the assumptions, or already has the best team.
-	 */
-	private String mainCauseOfDowntime() {
-		if (!this.cluster.typed().equals(TypedAssumptions.NONE)) {
-			return "estimate";
-		}
-		if (this.shape.single() && this.cluster.serverLoss() == ServerLoss.EVERYTHING) {
-			return "only-copy";
-		}
-		return (this.answers.get(Team.CHOICE) == Team.DBA_ON_CALL) ? "estimate" : "staffed";
 	}
 
 	private void hostFailures() {

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.availability.Availability;
-import dev.pghaadvisor.forecast.availability.FailureDomains;
 import dev.pghaadvisor.forecast.availability.Promise;
 import dev.pghaadvisor.forecast.availability.Team;
 import dev.pghaadvisor.forecast.outage.ClusterFacts;
@@ -162,43 +161,13 @@ public final class Shortfalls {
 		if (year.fits()) {
 			return Optional.empty();
 		}
-		Words words = new Words(Message.of("miss.year", Double.valueOf(year.percent()), Double.valueOf(year.target())),
-				nearestTo(cluster),
-				Message
-					.of(plan.shape().single() ? "miss.year.restarts" : "miss.year.failovers",
-							whole(year.machineSeconds() / 60), whole(year.peopleSeconds() / 60))
-					.then(Message.of("miss.year.assumed")));
+		Words words = new Words(year.verdict(), Message.of("miss.year.change"), Message.of("miss.year.assumed"));
 		return miss("availability-not-met", words, Map.of(), Map.of(Promise.CHOICE.id(),
 				answers.get(Promise.CHOICE).id(), Team.CHOICE.id(), answers.get(Team.CHOICE).id()), YEAR);
 	}
 
 	private static int whole(double number) {
 		return (int) Math.round(number);
-	}
-
-	/** Lists the changes that would meet the target, cheapest first. */
-	private static Message nearestTo(Assessment cluster) {
-		ClusterPlan plan = cluster.plan();
-		Answers answers = plan.advice().answers();
-		Team team = answers.get(Team.CHOICE);
-		FailureDomains domains = answers.get(FailureDomains.CHOICE);
-		Availability spread = cluster.availability(team, FailureDomains.SEPARATE);
-		Availability watched = cluster.availability(Team.DBA_ON_CALL, domains);
-		Availability both = cluster.availability(Team.DBA_ON_CALL, FailureDomains.SEPARATE);
-		if (plan.shape().single() && cluster.serverLoss() == ServerLoss.EVERYTHING) {
-			return Message.of("miss.no-backups.change");
-		}
-		Message staffed = way("miss.year.staffed", cluster.availability(Team.GENERALIST, domains));
-		Message ways = way("miss.year.spread", spread)
-			.then(staffed.equals(Message.NONE) ? way("miss.year.watched", watched) : staffed);
-		if (ways.equals(Message.NONE)) {
-			ways = way("miss.year.both", both);
-		}
-		return ways.then(Message.of(ways.equals(Message.NONE) ? "miss.year.lower" : "miss.year.or-lower"));
-	}
-
-	private static Message way(String key, Availability year) {
-		return year.fits() ? Message.of(key, Double.valueOf(year.percent())) : Message.NONE;
 	}
 
 	/** Warns if the data loss in a failover can exceed the {@code rpo}. */

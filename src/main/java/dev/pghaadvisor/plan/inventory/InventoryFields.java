@@ -364,7 +364,7 @@ public final class InventoryFields {
 		.onlyWith(AddOns::backedUp);
 
 	public static final InventoryField<Integer> BACKUP_LINK_MBIT = ofCluster("backupLinkMbit",
-			FieldType.number(Measure.MBIT, 400_000), 1000)
+			FieldType.number(Measure.MBIT, StatedSize.FASTEST_LINK_MBIT), 1000)
 		.in(Group.BACKUPS, Message.of("field.backup-link"), Message.of("field.backup-link.hint"))
 		.harmless()
 		.onlyWith(AddOns::backedUp);

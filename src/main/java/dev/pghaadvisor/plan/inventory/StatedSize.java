@@ -1,11 +1,11 @@
 package dev.pghaadvisor.plan.inventory;
 
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.questionnaire.Answers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The database's size in GB. It is read before the rest of the inventory, because it also
@@ -16,6 +16,8 @@ public final class StatedSize {
 	public static final String FIELD = "databaseSizeGb";
 
 	static final int MOST = 100_000;
+
+	static final int FASTEST_LINK_MBIT = 400_000;
 
 	private StatedSize() {
 	}
@@ -29,9 +31,18 @@ public final class StatedSize {
 
 	/** Returns empty for an invalid size too, which the inventory refuses later. */
 	public static Optional<Integer> in(Map<String, ?> inventory) {
-		String field = Objects.toString(inventory.get(FIELD), "");
+		return valid(inventory.get(FIELD), Measure.DATA, MOST);
+	}
+
+	/** The bandwidth at which that size is restored. */
+	static Optional<Integer> backupLinkIn(Map<String, ?> inventory) {
+		return valid(inventory.get(InventoryFields.BACKUP_LINK_MBIT.id()), Measure.MBIT, FASTEST_LINK_MBIT);
+	}
+
+	private static Optional<Integer> valid(@Nullable Object given, Measure measure, int most) {
 		try {
-			return field.isBlank() ? Optional.empty() : Optional.ofNullable(inventory.get(FIELD)).map(StatedSize::read);
+			return (given == null || given.toString().isBlank()) ? Optional.empty()
+					: Optional.of(measure.read(given, most));
 		}
 		catch (IllegalArgumentException ex) {
 			return Optional.empty();

@@ -25,7 +25,7 @@ public enum DatabaseSize implements Named {
 
 	/** The range that a real size falls into. */
 	public static DatabaseSize holding(int gigabytes) {
-		return (gigabytes < SMALL.gigabytes) ? SMALL : (gigabytes <= MEDIUM.gigabytes) ? MEDIUM : LARGE;
+		return (gigabytes <= SMALL.gigabytes) ? SMALL : (gigabytes <= MEDIUM.gigabytes) ? MEDIUM : LARGE;
 	}
 
 	/** The total size of all tables and indexes, in GB. */

@@ -2,6 +2,7 @@ package dev.pghaadvisor.report.document;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.report.drawing.Diagram;
@@ -63,14 +64,15 @@ public record Brief(ReportView view) {
 		return Message.of(this.view.advised().isEmpty() ? "chosen.recommended" : "chosen.yours");
 	}
 
-	/** The score and the key figures, for a link's preview in a chat. */
+	/** What is missed and the key figures, for a link's preview in a chat. */
 	public Message preview() {
-		Decision decision = this.view.decision();
-		return this.view.tiles()
-			.stream()
-			.map((tile) -> Message.of("tile.preview", tile.about(), tile.value()))
-			.reduce(Message.of("decision.preview", decision.score()).when(!decision.requirements().isEmpty()),
-					Message::then);
+		return Stream
+			.concat(this.view.decision()
+				.unmet()
+				.stream()
+				.map((one) -> Message.of("tile.preview", one.label(), one.title())),
+					this.view.tiles().stream().map((tile) -> Message.of("tile.preview", tile.about(), tile.value())))
+			.reduce(Message.NONE, Message::then);
 	}
 
 	public FailureChart failures() {
@@ -79,10 +81,6 @@ public record Brief(ReportView view) {
 
 	public ReplayChart replay() {
 		return new ReplayChart(Objects.requireNonNull(this.view.replay()));
-	}
-
-	public BudgetTable budget() {
-		return new BudgetTable(Objects.requireNonNull(this.view.availability()), this.view.single());
 	}
 
 	/** The layers, which have no hosts if the advice is blocked. */

@@ -32,7 +32,8 @@ public record Diagram(Drawing drawing) {
 	public record Node(Machine machine, String job) {
 
 		public Message label() {
-			return Message.of("drawn." + this.job);
+			return this.job.equals("reports-port") ? Message.of("drawn.reports-port", Ports.HAPROXY_REPORTS)
+					: Message.of("drawn." + this.job);
 		}
 
 	}
@@ -41,17 +42,15 @@ public record Diagram(Drawing drawing) {
 		return new Drawing(withBucket(Machines.of(plan), plan.shape().addOns().s3()),
 				entry(plan.shape().entry().id(), plan.inventory().vip().address().value()),
 				plan.readRouting().throughBalancer() || plan.readRouting().byDrivers(),
-				plan.shape().addOns().backedUp()
-						? Message
-							.of("drawn.backups-cover",
-									Message.of("duration.days",
-											plan.inventory().get(InventoryFields.BACKUP_RETENTION_DAYS)))
-						: Message.NONE);
+				plan.shape().addOns().backedUp() ? Message.of("drawn.backups-cover",
+						Message.of("duration.days", plan.inventory().get(InventoryFields.BACKUP_RETENTION_DAYS)))
+						: Message.NONE,
+				plan.shape().hasReportingReplica() ? plan.reportingHost().name().value() : "");
 	}
 
 	/** Draws hosts that don't make a valid cluster yet. */
 	public static Diagram of(List<Machine> machines, Message entry) {
-		return new Diagram(new Drawing(machines, entry, false, Message.NONE));
+		return new Diagram(new Drawing(machines, entry, false, Message.NONE, ""));
 	}
 
 	public static List<Machine> withBucket(List<Machine> hosts, boolean s3) {
@@ -108,11 +107,22 @@ public record Diagram(Drawing drawing) {
 	}
 
 	public List<Node> databases() {
-		List<Machine> hosts = databaseHosts();
-		return IntStream.range(0, hosts.size())
-			.mapToObj((index) -> new Node(hosts.get(index),
-					(hosts.size() == 1) ? "server" : (index == 0) ? "leader" : "replica"))
-			.toList();
+		return databaseHosts().stream().map((host) -> new Node(host, databaseJob(host))).toList();
+	}
+
+	private String databaseJob(Machine host) {
+		List<Machine> candidates = databaseHosts().stream().filter((one) -> !servesReports(one)).toList();
+		if (servesReports(host)) {
+			return proxied() ? "reports-port" : "reports";
+		}
+		if (candidates.size() == 1) {
+			return "server";
+		}
+		return host.equals(candidates.getFirst()) ? "leader" : "replica";
+	}
+
+	private boolean servesReports(Machine host) {
+		return !this.drawing.reporting().isEmpty() && host.name().equals(this.drawing.reporting());
 	}
 
 	public int columns() {
@@ -122,18 +132,24 @@ public record Diagram(Drawing drawing) {
 
 	/** An SVG path from the layer above to the leader. */
 	public String writeWire() {
-		return wire(proxied() ? 25 : 50, 0);
+		return wires(proxied() ? 25 : 50, "leader") + wires(50, "server");
 	}
 
 	/** SVG paths to the replicas, if reads go there. */
 	public String readWires() {
-		return IntStream.range(1, (proxied() || this.drawing.routesReads()) ? columns() : 1)
-			.mapToObj((column) -> wire(proxied() ? 75 : 50, column))
-			.collect(Collectors.joining());
+		if (!proxied()) {
+			return this.drawing.routesReads() ? wires(50, "replica") : "";
+		}
+		return wires(75, "replica");
 	}
 
-	private String wire(int from, int column) {
-		return "M" + from + " 0V5H" + (100 * column + 50) / columns() + "V10";
+	/** Only the first row of hosts has wires. */
+	private String wires(int from, String job) {
+		List<Node> nodes = databases();
+		return IntStream.range(0, Math.min(columns(), nodes.size()))
+			.filter((column) -> nodes.get(column).job().equals(job))
+			.mapToObj((column) -> "M" + from + " 0V5H" + (100 * column + 50) / columns() + "V10")
+			.collect(Collectors.joining());
 	}
 
 	/** Who chooses the leader. */

@@ -1,12 +1,10 @@
 package dev.pghaadvisor.report.failures;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.DesignForecast;
 import dev.pghaadvisor.advice.OutageFigures;
@@ -41,11 +39,9 @@ final class AutomaticRecoveries {
 					Message.of("recovery.until-booted")));
 			return;
 		}
-		if (networkLossIsLikePowerLoss()) {
-			add(Scenario.LEADER_POWEROFF, "power-or-network");
-		}
-		else {
-			add(Scenario.LEADER_POWEROFF, "power");
+		// The figure at the top of the page only has the runs with a power loss.
+		add(Scenario.LEADER_POWEROFF, networkLossIsLikePowerLoss() ? "power-or-network" : "power");
+		if (!networkLossIsLikePowerLoss()) {
 			add(Scenario.LEADER_NETSPLIT, "network");
 		}
 		add(Scenario.POSTGRES_CRASH, "crash");
@@ -65,15 +61,7 @@ final class AutomaticRecoveries {
 	 * differently.
 	 */
 	private boolean networkLossIsLikePowerLoss() {
-		return this.own.tested(Scenario.LEADER_POWEROFF)
-			.map(MeasuredOutage::load)
-			.equals(this.own.tested(Scenario.LEADER_NETSPLIT).map(MeasuredOutage::load));
-	}
-
-	private Optional<MeasuredOutage> tested(Scenario scenario) {
-		Optional<MeasuredOutage> tested = this.own.tested(scenario);
-		return (scenario == Scenario.LEADER_POWEROFF && networkLossIsLikePowerLoss())
-				? tested.flatMap((power) -> this.own.tested(Scenario.LEADER_NETSPLIT).map(power::and)) : tested;
+		return this.own.tested(Scenario.LEADER_POWEROFF).equals(this.own.tested(Scenario.LEADER_NETSPLIT));
 	}
 
 	private boolean commitsWaitForOneReplica() {
@@ -83,23 +71,15 @@ final class AutomaticRecoveries {
 	private void add(Scenario scenario, String failure) {
 		this.own.of(scenario)
 			.filter((forecast) -> !forecast.unbounded())
-			.ifPresent((forecast) -> this.rows.add(new Recovery.Automatic(scenario.id(),
-					Message.of("recovery.if." + failure), usually(forecast), atMost(forecast))));
+			.ifPresent((forecast) -> this.rows
+				.add(new Recovery.Automatic(scenario.id(), Message.of("recovery.if." + failure), usually(forecast),
+						OutageFigures.of(forecast, this.cluster).atMost())));
 	}
 
 	private Message usually(Forecast forecast) {
 		return ownProxy(forecast).map((proxy) -> Message.of((this.cluster.shape().entry() == ClientAccess.KEEPALIVED)
 				? "recovery.with-vip" : "recovery.with-haproxy", calculated(forecast), time(proxy)))
 			.orElseGet(() -> time(forecast));
-	}
-
-	/** A row that names two failures has the longer one's bound. */
-	private Message atMost(Forecast forecast) {
-		return Stream.concat(Stream.of(forecast), ownProxy(forecast).stream())
-			.map((one) -> OutageFigures.of(one, this.cluster))
-			.max(Comparator.comparing(OutageFigures::boundSeconds))
-			.orElseThrow()
-			.atMost();
 	}
 
 	/** A replica that no commit waits for only matters to the clients of its HAProxy. */
@@ -110,7 +90,7 @@ final class AutomaticRecoveries {
 	}
 
 	private Message time(Forecast forecast) {
-		Optional<MeasuredOutage> tested = tested(forecast.scenario());
+		Optional<MeasuredOutage> tested = this.own.tested(forecast.scenario());
 		if (tested.isEmpty()) {
 			return calculated(forecast);
 		}

@@ -88,7 +88,7 @@ record ManualRepairs(Assessment cluster) {
 						help("spread")));
 		}
 		ClusterPlan plan = this.cluster.plan();
-		if (OtherSite.of(plan).isPresent() && !plan.advice().answers().is("sites", "one")) {
+		if (OtherSite.isInAnotherSite(plan)) {
 			return Optional.of(new Recovery.Manual(Message.of("recovery.if.leading-site"),
 					Message.of("recovery.until-promoted"), help("practise-promotion")));
 		}

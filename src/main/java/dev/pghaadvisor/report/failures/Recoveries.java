@@ -1,5 +1,6 @@
 package dev.pghaadvisor.report.failures;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.advice.DesignForecast;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.availability.Availability;
+import dev.pghaadvisor.forecast.availability.Team;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.settings.Synchronous;
@@ -38,10 +40,18 @@ public final class Recoveries {
 
 	private static List<Message> notes(Assessment cluster) {
 		List<Message> notes = new ArrayList<>();
+		notes.add(waitForStaff(cluster));
 		betweenSites(cluster).stream().limit(1).forEach((key) -> notes.add(Message.of("limit." + key)));
 		// No failover ends these outages, so the table's longest times don't cover them.
 		notes.add(Message.of(cluster.plan().synchronous().on() ? "limit.link-or-connections" : "limit.connections"));
-		return notes;
+		return notes.stream().filter((note) -> !note.isEmpty()).toList();
+	}
+
+	/** The user's own repair times replace our wait. */
+	private static Message waitForStaff(Assessment cluster) {
+		Team team = cluster.plan().advice().answers().get(Team.CHOICE);
+		return Message.of("recovery.wait", Durations.roughly(team.waitMinutes()))
+			.when(team.waitMinutes() > 0 && cluster.typed().minutes().isEmpty());
 	}
 
 	public static List<Message> limits(Assessment cluster) {
@@ -100,12 +110,11 @@ public final class Recoveries {
 			return null;
 		}
 		Availability availability = cluster.availability();
-		return new Budget(availability.promised(), availability.budgetSeconds(), availability.machineSeconds(),
-				availability.peopleSeconds(), Decimal.of(availability.percent()), availability.fits(),
-				availability.terms()
-					.stream()
-					.map((term) -> new Budget.Assumed(term.event(), term.perYear(), term.seconds(), term.people()))
-					.toList());
+		return new Budget(availability.verdict(), availability.downtime().percent(), availability.terms()
+			.stream()
+			.map((term) -> new Budget.Assumed(term.event(), new Decimal(BigDecimal.valueOf(term.perYear())).trimmed(),
+					Durations.ofOutage(term.seconds()), Durations.ofOutage(term.total())))
+			.toList());
 	}
 
 }

@@ -1,7 +1,11 @@
 package dev.pghaadvisor.report.machines;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -24,11 +28,29 @@ public final class Machines {
 			return List.of();
 		}
 		List<ReportView.Machine> machines = new ArrayList<>();
-		plan.allHosts().forEach((host) -> machines.add(machine(host, Objects.toString(plan.site(host), ""))));
+		plan.allHosts()
+			.forEach((host) -> machines.add(machine(host,
+					plan.hosts().contains(host) ? Objects.toString(plan.site(host), "") : siteOfBackups(plan))));
 		OtherSite.of(plan)
 			.ifPresent((other) -> other.machines()
 				.forEach((host) -> machines.add(machine(host, ReportView.Machine.STANDBY))));
+		// A backup host comes last in its site.
+		machines.sort(Comparator.comparing((machine) -> machine.onStandby() && machine.has(Role.PGBACKREST)));
 		return machines;
+	}
+
+	/** The backups go where the loss of a site takes the fewest other copies with it. */
+	private static String siteOfBackups(ClusterPlan plan) {
+		if (OtherSite.isInAnotherSite(plan)) {
+			return OtherSite.of(plan).orElseThrow().sharesBackupHost() ? ReportView.Machine.STANDBY : "";
+		}
+		Map<String, Integer> copies = new LinkedHashMap<>();
+		// The first host leads, so its site loses a tie.
+		plan.hosts()
+			.reversed()
+			.forEach((host) -> copies.merge(Objects.toString(plan.site(host), ""), host.has(Role.POSTGRESQL) ? 1 : 0,
+					Integer::sum));
+		return Collections.min(copies.entrySet(), Map.Entry.comparingByValue()).getKey();
 	}
 
 	private static ReportView.Machine machine(Host host, String site) {

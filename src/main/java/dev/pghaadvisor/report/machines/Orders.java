@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -18,7 +17,6 @@ import dev.pghaadvisor.plan.PlanChoices;
 import dev.pghaadvisor.plan.StoredBackups;
 import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
-import dev.pghaadvisor.plan.settings.WriteLoad;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
@@ -53,7 +51,7 @@ public final class Orders {
 	public static List<Message> sizing(ClusterPlan plan) {
 		boolean stated = plan.inventory().find(InventoryFields.DATABASE_SIZE_GB).isPresent();
 		Message basis = Message.of(stated ? "order.for-your-size" : "order.for-our-size", plan.databaseGb(),
-				plan.advice().answers().get(WriteLoad.CHOICE).peak());
+				StoredBackups.averageWal(plan));
 		return Stream.of(Message.of("order.kept").when(KeptServer.of(plan).isPresent()), sites(plan), basis)
 			.filter((one) -> !one.equals(Message.NONE))
 			.toList();
@@ -68,20 +66,15 @@ public final class Orders {
 		if (names.size() == 1 || plan.advice().answers().is("sites", "one")) {
 			return Message.NONE;
 		}
-		OtherSite other = OtherSite.of(plan).orElse(null);
-		if (other != null) {
-			List<Message> second = new ArrayList<>(Objects.requireNonNull(names.get(ReportView.Machine.STANDBY)));
-			// A shared backup host must outlive the first site.
-			if (other.sharesBackupHost()) {
-				second.add(Message.plain(other.inventory().backupHost().orElseThrow().name().toString()));
-			}
+		List<Message> second = names.get(ReportView.Machine.STANDBY);
+		if (second != null) {
 			return Message.of("order.second-site", Message.listed(second));
 		}
 		return names.entrySet()
 			.stream()
-			.filter((site) -> !site.getKey().isEmpty())
 			.map((site) -> Message.of("order.site", site.getKey(), Message.listed(site.getValue())))
-			.reduce(Message.NONE, Message::then);
+			.reduce(Message.NONE, Message::then)
+			.then(Message.of("order.backups-in-one-site").when(plan.shape().addOns().backupHost()));
 	}
 
 	/** A kept server runs PostgreSQL and etcd, so it is one of the first kind. */

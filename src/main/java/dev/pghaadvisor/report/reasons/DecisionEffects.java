@@ -139,7 +139,9 @@ final class DecisionEffects {
 
 	private void ourDefaultMode() {
 		Explanation others = this.recommendation.explanation();
-		say("rpo", "replication.our-default");
+		if (!this.answers.isAsked("without-standby")) {
+			say("rpo", "replication.our-default");
+		}
 		Optional<Remedy> smaller = (this.nodes.hosts() <= USUAL_HOSTS) ? Optional.empty()
 				: others.smallerWith("replication", "sync").or(() -> others.smallerWith("replication", "by-need"));
 		offer("rpo", smaller.or(() -> others.otherMode("by-need")));
@@ -159,6 +161,9 @@ final class DecisionEffects {
 		if (verdict("read-scaling").isPresent()) {
 			say("read-scaling", "reads." + readPath());
 			readAge();
+			if (this.plan.shape().addOns().pooled() && this.nodes.has(Role.HAPROXY)) {
+				say("read-scaling", "reads.unpooled");
+			}
 		}
 
 		if (this.plan.shape().hasReportingReplica()) {
@@ -264,6 +269,12 @@ final class DecisionEffects {
 			default -> decision.choice();
 		};
 		say("sites", "sites." + key, hosts);
+		if (OtherSite.isInAnotherSite(this.plan)) {
+			say("sites", "sites.one-writer");
+		}
+		else if (key.equals("stretched")) {
+			say("sites", "sites.leader-stays");
+		}
 	}
 
 	/** With a third site, only the lack of hosts prevents an automatic failover. */

@@ -15,7 +15,6 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.report.failures.SurvivalClaims;
 import dev.pghaadvisor.report.machines.Orders;
 import dev.pghaadvisor.report.view.ReportView;
-import dev.pghaadvisor.text.Decimal;
 import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -77,9 +76,8 @@ public final class SizeTable {
 					.map((size) -> Message.of("size.name." + size.id()))
 					.orElseGet(() -> name(sizeOption)),
 				!why.isEmpty(), sizeOption.shape().nodes().hosts(), sizeOption.shape().services(),
-				sizeOption.outage().words(), sizeOption.loss().words(),
-				Message.of("unit.percent", Decimal.of(sizeOption.availability().percent())), survives(sizeOption),
-				((before == null) ? Message.NONE : more(sizeOption, before)).then(why), total);
+				sizeOption.outage().words(), sizeOption.loss().words(), sizeOption.availability().downtime().words(),
+				survives(sizeOption), ((before == null) ? Message.NONE : more(sizeOption, before)).then(why), total);
 	}
 
 	private static Message more(Assessment sizeOption, Assessment before) {

@@ -35,21 +35,27 @@ public final class Openings {
 	}
 
 	public static Opening of(Recommendation recommendation, Assessment cluster) {
+		Opening opening = ofDesign(recommendation, cluster);
+		return Caveat.of(recommendation, cluster.plan()).map((caveat) -> caveat.before(opening)).orElse(opening);
+	}
+
+	private static Opening ofDesign(Recommendation recommendation, Assessment cluster) {
 		ClusterPlan plan = cluster.plan();
 		Optional<Finding> deciding = new Arguments(recommendation.advice()).deciding();
 		Message reason = reason(recommendation, deciding, plan.shape().single());
 		if (plan.shape().single()) {
 			String kind = OtherSite.of(plan).isPresent() ? "two-servers" : "one-server";
 			return new Opening(Message.of("opening." + (recommendation.keepsRunning() ? "keep." : "build.") + kind),
-					setup(plan), reason, Message.of("gain." + kind), serverPrice(cluster), ExistingServer.of(plan));
+					setup(plan), Message.NONE, reason, Message.of("gain." + kind), serverPrice(cluster),
+					ExistingServer.of(plan));
 		}
 		Message title = Message.of("opening." + urging(recommendation) + "." + plan.shape().design().id());
 		OptionalLong saved = saved(cluster, recommendation.explanation().otherDesign());
 		return (plan.shape().design() == Design.FULL)
-				? new Opening(title, setup(plan), reason, fullGain(plan, deciding, saved),
+				? new Opening(title, setup(plan), Message.NONE, reason, fullGain(plan, deciding, saved),
 						fullPrice(plan, Contrasts.machines(recommendation)), ExistingServer.of(plan))
-				: new Opening(title, setup(plan), reason, simpleGain(plan.shape()), simplePrice(plan.shape(), saved),
-						ExistingServer.of(plan));
+				: new Opening(title, setup(plan), Message.NONE, reason, simpleGain(plan.shape()),
+						simplePrice(plan.shape(), saved), ExistingServer.of(plan));
 	}
 
 	private static Message serverPrice(Assessment server) {

@@ -10,6 +10,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.KeptServer;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Rebuild;
+import dev.pghaadvisor.plan.StoredBackups;
 import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.settings.ImportMethod;
@@ -21,6 +22,8 @@ import dev.pghaadvisor.text.Message;
 public final class Steps {
 
 	private static final Message WITH_ANSIBLE = Message.of("step.with-ansible");
+
+	private static final int NOTABLE_WAL_GB = 10;
 
 	private Steps() {
 	}
@@ -100,19 +103,33 @@ public final class Steps {
 	/** What an import needs, which can change the budget or the downtime. */
 	static List<Message> importConditions(ClusterPlan plan) {
 		ImportMethod method = plan.advice().settings().value(ImportMethod.CHOICE);
-		return (method == ImportMethod.NONE || !plan.shape().platform().installed()) ? List.of() : List.of(Message
-			.of("import.needs-dump-" + method.id(), Rebuild.of(plan).gigabytes(), copying(plan, ImportMethod.LOGICAL)));
+		if (method == ImportMethod.NONE) {
+			return List.of();
+		}
+		int gigabytes = plan.databaseGb();
+		Message dump = copying(plan, ImportMethod.LOGICAL);
+		if (!plan.shape().platform().installed()) {
+			return List.of(Message.of("import.own-dump", gigabytes, dump));
+		}
+		Message needsDump = Message.of("import.needs-dump-" + method.id(), gigabytes, dump);
+		double walRate = StoredBackups.averageWal(plan);
+		long walGb = Math.round(walRate * copySeconds(plan, method) / 1024);
+		return (walGb < NOTABLE_WAL_GB) ? List.of(needsDump)
+				: List.of(needsDump, Message.of("import.wal-piles-up", walGb, walRate));
 	}
 
 	/**
 	 * A physical copy is made twice, first from the source and then by the replicas.
 	 * Loading rows and their indexes is guessed to take twice as long as that.
 	 */
+	private static double copySeconds(ClusterPlan plan, ImportMethod method) {
+		return Rebuild.of(plan).seconds() * ((method == ImportMethod.PHYSICAL) ? 2 : 4);
+	}
+
 	private static Message copying(ClusterPlan plan, ImportMethod method) {
-		Rebuild copy = Rebuild.of(plan);
-		double seconds = copy.seconds() * ((method == ImportMethod.PHYSICAL) ? 2 : 4);
+		double seconds = copySeconds(plan, method);
 		return Message.of("import.at-rate", Durations.calculated(seconds / 60),
-				Math.max(1, Math.round(copy.gigabytes() * 1000.0 / seconds)));
+				Math.max(1, Math.round(plan.databaseGb() * 1000.0 / seconds)));
 	}
 
 	/** The order has the size, unless the user's hosts are smaller than we suggest. */

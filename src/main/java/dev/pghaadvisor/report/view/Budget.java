@@ -6,14 +6,14 @@ import dev.pghaadvisor.text.Decimal;
 import dev.pghaadvisor.text.Message;
 
 /**
- * Yearly downtime in seconds: the allowed budget and the estimate.
+ * The estimated downtime in a year, with its causes.
+ *
+ * @param verdict compares the estimate with the target
  */
-public record Budget(Decimal target, double allowedSeconds, double machineSeconds, double peopleSeconds,
-		Decimal percent, boolean fits, List<Assumed> terms) {
+public record Budget(Message verdict, Decimal percent, List<Assumed> terms) {
 
 	/** An assumption behind the downtime estimate. */
-	public record Assumed(Message event, double perYear, double seconds, boolean people) {
-
+	public record Assumed(Message event, Decimal perYear, Message each, Message inYear) {
 	}
 
 }

@@ -54,7 +54,8 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 		}
 
 		public Message label() {
-			return Message.of("status." + this.status);
+			return Message.of((met() && this.question.equals("availability")) ? "status.within-estimate"
+					: "status." + this.status);
 		}
 
 	}
@@ -75,11 +76,6 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 			meets = List.copyOf(meets);
 		}
 
-	}
-
-	/** Such as "Your stated requirements: 6 of 7 met". */
-	public Message score() {
-		return Message.of("decision.score", this.requirements.size() - unmet().size(), this.requirements.size());
 	}
 
 	public List<Verdict> unmet() {

@@ -2,6 +2,7 @@ package dev.pghaadvisor.report.view;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
@@ -10,10 +11,11 @@ import org.jspecify.annotations.Nullable;
  * The verdict: the user's reason for a design, what it gains and what it costs.
  *
  * @param setup the machines, the operating system and PostgreSQL's version
+ * @param caveat what comes before the design, or {@link Message#NONE}
  * @param existing whether the user's own server can be one of the hosts, or null without
  * an existing database
  */
-public record Opening(Message title, List<Message> setup, Message reason, Message gain, Message price,
+public record Opening(Message title, List<Message> setup, Message caveat, Message reason, Message gain, Message price,
 		@Nullable Message existing) {
 
 	public Opening {
@@ -21,7 +23,7 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 	}
 
 	public List<Message> sentences() {
-		return List.of(this.reason, this.gain, this.price);
+		return Stream.of(this.caveat, this.reason, this.gain, this.price).filter((one) -> !one.isEmpty()).toList();
 	}
 
 	/** The setup as one line of plain text. */
@@ -31,7 +33,7 @@ public record Opening(Message title, List<Message> setup, Message reason, Messag
 
 	@Override
 	public String toString() {
-		return this.reason + " " + this.gain + " " + this.price;
+		return sentences().stream().map(Message::english).collect(Collectors.joining(" "));
 	}
 
 }

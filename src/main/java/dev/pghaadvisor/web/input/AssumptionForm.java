@@ -73,7 +73,7 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 					Assumptions.MAX_PER_YEAR, (number) -> perYear.put(event, number)));
 			if (event.people()) {
 				fields.add(reader.field(PREFIX + event.id() + MINUTES, Message.of("assumption.minutes"),
-						usual.minutes(event), Assumptions.MAX_MINUTES, (number) -> minutes.put(event, number)));
+						usual.minutes(event), event.mostMinutes(), (number) -> minutes.put(event, number)));
 			}
 			if (event.concerns(plan.shape())) {
 				groups.add(new Group(event.title(plan.shape()), event.because(plan.shape()), fields));

@@ -5,6 +5,7 @@ import java.util.Map;
 
 import dev.pghaadvisor.forecast.outage.ForecastsTests;
 import dev.pghaadvisor.forecast.survival.ServerLoss;
+import dev.pghaadvisor.plan.Restore;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.Platform;
@@ -21,8 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /** Tests for {@link Assumptions}. */
 class AssumptionsTests {
 
-	private static final Assumptions USUAL = Assumptions.usual(ForecastsTests.shape(Design.SIMPLE), Team.DBA_ON_CALL,
-			FailureDomains.UNKNOWN, ServerLoss.UNARCHIVED_WAL);
+	private static final Assumptions USUAL = of(Footprint.FULL_3);
 
 	@ParameterizedTest
 	@EnumSource(Event.class)
@@ -39,10 +39,7 @@ class AssumptionsTests {
 	 */
 	@Test
 	void officeHoursAddMoreThanHalfADay() {
-		assertThat(Team.GENERALIST.wait(Event.DISK_FULL) / 60).isBetween(15.0, 15.5);
-		assertThat(Team.GENERALIST.wait(Event.MISTAKE)).isZero();
-		assertThat(Team.DBA_ON_CALL.wait(Event.DISK_FULL)).isZero();
-		assertThat(Team.NONE.wait(Event.DISK_FULL)).isEqualTo(3 * 24 * 60);
+		assertThat(Team.values()).extracting(Team::waitMinutes).containsExactly(3 * 24 * 60L, 914L, 30L, 0L);
 	}
 
 	@Test
@@ -92,8 +89,10 @@ class AssumptionsTests {
 	}
 
 	private static Assumptions of(Footprint footprint) {
-		return Assumptions.usual(new Shape(Design.FULL, footprint, ClientAccess.KEEPALIVED, Platform.DEBIAN_13),
-				Team.DBA_ON_CALL, FailureDomains.UNKNOWN, ServerLoss.UNARCHIVED_WAL);
+		Shape shape = new Shape(Design.FULL, footprint, ClientAccess.KEEPALIVED, Platform.DEBIAN_13);
+		Safeguards safeguards = new Safeguards(ServerLoss.UNARCHIVED_WAL, true, new Restore(500, 1000, 1), true,
+				Safeguards.Takeover.NONE);
+		return Assumptions.usual(new Circumstances(shape, Team.DBA_ON_CALL, FailureDomains.UNKNOWN, safeguards));
 	}
 
 }

@@ -1,19 +1,11 @@
 package dev.pghaadvisor.forecast.availability;
 
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
+import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.forecast.Assessment;
-import dev.pghaadvisor.forecast.availability.Availability.Term;
-import dev.pghaadvisor.forecast.outage.ClusterFacts;
-import dev.pghaadvisor.forecast.outage.Forecasts;
 import dev.pghaadvisor.forecast.outage.ForecastsTests;
-import dev.pghaadvisor.forecast.survival.ServerLoss;
-import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.settings.PatroniTimers;
-import dev.pghaadvisor.plan.settings.Synchronous;
-import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Message;
@@ -28,73 +20,69 @@ import static org.assertj.core.api.Assertions.within;
 class AvailabilityTests {
 
 	@ParameterizedTest
-	@CsvSource({ "99.9, 31536", "99.95, 15768", "99.99, 3153.6", "99.999, 315.36", "best-effort, 0" })
-	void budgetCoversOneYear(String target, double seconds) {
-		assertThat(of(target, Design.SIMPLE).budgetSeconds()).isCloseTo(seconds, within(0.01));
+	@CsvSource({ "99.9, 525.6", "99.95, 262.8", "99.99, 52.56", "99.999, 5.256" })
+	void aTargetAllowsItsShareOfAYear(String id, double minutes) {
+		Promise target = Named.of(Promise.class, id);
+		assertThat(target.allows(minutes - 0.001)).isTrue();
+		assertThat(target.allows(minutes + 0.001)).isFalse();
 	}
 
 	@Test
-	void totalEqualsTheSumOfItsTerms() {
-		Availability availability = of("99.99", Design.FULL);
-		double all = availability.terms().stream().mapToDouble((term) -> term.perYear() * term.seconds()).sum();
-		assertThat(availability.machineSeconds() + availability.peopleSeconds()).isCloseTo(all, within(0.001));
-		assertThat(availability.peopleSeconds()).isCloseTo(0.01 * 3600 + 0.02 * 900 + 0.1 * 3600 + 0.5 * 1800,
-				within(0.001));
+	void theDefaultIsDownForThreeAndAHalfHours() {
+		Availability year = cluster("").availability();
+		assertThat(year.downtime().minutes()).isEqualTo(210);
+		assertThat(minutes(year, Event.RESTORE)).isEqualTo(135);
+		assertThat(minutes(year, Event.SITE)).isEqualTo(480);
+		assertThat(minutes(year, Event.DISK_FULL)).isEqualTo(60 + 914);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "team=dba-on-call, false", "team=dba-on-call&sites=two, true", "team=pager&sites=three, true",
+			"team=dba-on-call&sites=three&backups=none, false", "sites=three, false" })
+	void fourNinesNeedBackupsSomeoneOnCallAndAnotherSite(String query, boolean fits) {
+		assertThat(cluster("availability=99.99&" + query).availability().fits()).isEqualTo(fits);
+	}
+
+	/** In office hours, most failures find no one to promote before the site is back. */
+	@ParameterizedTest
+	@CsvSource({ "sites=two&team=dba-on-call, 15", "sites=distant&team=pager, 45", "sites=two, 316",
+			"sites=two&team=none, 467", "sites=three&team=none, 0.5", "sites=two-and-witness, 0.5",
+			"sites=one&hosts=two&backups=s3&team=pager, 480", "sites=two&platform=rhel-9&team=pager, 480",
+			"sites=three&etcd=existing&layers=separate, 0.5" })
+	void aLostSiteCountsUntilAnotherTakesOver(String query, double minutes) {
+		assertThat(minutes(cluster(query).availability(), Event.SITE)).isCloseTo(minutes, within(0.6));
 	}
 
 	@Test
-	void manualRepairsOutweighAutomaticRecovery() {
-		for (Design design : Design.values()) {
-			Availability availability = of("99.99", design);
-			assertThat(availability.peopleSeconds()).isGreaterThan(5 * availability.machineSeconds());
+	void aSiteThatIsBackAtOnceNeedsNoTakeover() {
+		TypedAssumptions typed = new TypedAssumptions(Map.of(), Map.of(Event.SITE, 0.0));
+		for (String sites : List.of("one", "two", "three")) {
+			assertThat(minutes(cluster("sites=" + sites).assuming(typed).availability(), Event.SITE)).isZero();
 		}
 	}
 
 	@Test
-	void meetsThreeNinesButNotFive() {
-		assertThat(of("99.999", Design.FULL).fits()).isFalse();
-		assertThat(of("99.9", Design.SIMPLE).fits()).isTrue();
-		assertThat(of("best-effort", Design.SIMPLE).fits()).isTrue();
-	}
-
-	@Test
-	void usesTheAvailabilityAnswerAsTheTarget() {
-		Availability availability = Assessment.of(ForecastsTests.plan(Design.FULL, Map.of(), "60s")).availability();
-		assertThat(availability.target()).isEqualTo("99.9");
-		assertThat(availability.percent()).startsWith("99.99");
-	}
-
-	@Test
 	void customAssumptionsOverrideTheDefaults() {
-		ClusterPlan plan = ForecastsTests.plan(Design.FULL, Map.of(), "60s");
-		Assumptions usual = Assessment.of(plan).usualAssumptions();
-		Map<Event, Double> perYear = new EnumMap<>(usual.perYear());
-		perYear.put(Event.LEADER_LOST, 10.0);
-		Map<Event, Double> minutes = new EnumMap<>(usual.minutes());
-		minutes.put(Event.MISTAKE, 600.0);
-		Availability own = Assessment.of(plan).assuming(new TypedAssumptions(perYear, minutes)).availability();
-		Availability others = Assessment.of(plan).availability();
-		assertThat(own.machineSeconds() - others.machineSeconds())
-			.isCloseTo(8 * others.terms().get(Event.LEADER_LOST.ordinal()).seconds(), within(0.001));
-		assertThat(own.peopleSeconds() - others.peopleSeconds()).isCloseTo(0.5 * 570 * 60, within(0.001));
-		assertThat(Assessment.of(plan).assuming(new TypedAssumptions(usual.perYear(), usual.minutes())).availability())
-			.isEqualTo(others);
+		Assessment cluster = cluster("");
+		Availability usual = cluster.availability();
+		Availability own = cluster
+			.assuming(new TypedAssumptions(Map.of(Event.RESTORE, 0.0, Event.SITE, 0.0), Map.of(Event.MISTAKE, 600.0)))
+			.availability();
+		assertThat(own.downtime().exactMinutes() - usual.downtime().exactMinutes())
+			.isCloseTo(0.5 * 570 - 0.05 * (135 + 480), within(0.001));
+		Assumptions defaults = cluster.usualAssumptions();
+		assertThat(cluster.assuming(new TypedAssumptions(defaults.perYear(), defaults.minutes())).availability())
+			.isEqualTo(usual);
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "0, 99.999", "0.01, 99.999", "24.1, 99.99", "200, 99.95", "400, 99.9", "1000, 99.8", "1030, 99.8",
-			"20000, 96.1", "999999, 0" })
-	void roundsTheTotalDownToThePrecisionOfTheAssumptions(double minutes, String percent) {
-		assertThat(new Availability("99.9", 0, List.of(new Term(Message.plain(""), 1, minutes * 60, true))).percent())
-			.isEqualTo(percent);
+	private static double minutes(Availability year, Event event) {
+		Message title = event.title(ForecastsTests.shape(Design.FULL));
+		return year.terms().stream().filter((term) -> term.event().equals(title)).findFirst().orElseThrow().seconds()
+				/ 60;
 	}
 
-	private static Availability of(String target, Design design) {
-		Shape shape = ForecastsTests.shape(design);
-		return Availability.of(Named.of(Promise.class, target), shape,
-				Forecasts
-					.of(ClusterFacts.of(shape, new PatroniTimers(20, 5, 5, 0), new Synchronous(true, 1), 10, null)),
-				Assumptions.usual(shape, Team.DBA_ON_CALL, FailureDomains.UNKNOWN, ServerLoss.UNARCHIVED_WAL));
+	private static Assessment cluster(String query) {
+		return Recommendations.ADVISOR.evaluate(Recommendations.answers(query), Map.of()).assessment();
 	}
 
 }

@@ -3,6 +3,7 @@ package dev.pghaadvisor.forecast.requirement;
 import java.util.Map;
 import java.util.Optional;
 
+import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -14,8 +15,9 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-import static dev.pghaadvisor.support.Sentences.said;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -37,29 +39,14 @@ class ShortfallsTests {
 		assertThat(missed(Map.of("availability", "best-effort", "team", "none"))).isEmpty();
 	}
 
-	@Test
-	void showsBothNumbersAndAFixWhenTheTargetIsMissedWithNoOneOnCall() {
-		Effect.Miss miss = missed(Map.of("team", "none")).orElseThrow();
-		assertThat(miss.message().english())
-			.matches("The estimated availability is 99[.]\\d+%[.] Your target is 99[.]9%[.]");
-		assertThat(miss.change().english()).startsWith(said("miss.year.staffed", "99.95"))
-			.endsWith(" Alternatively, lower the target.");
-	}
-
-	@Test
-	void suggestsSpreadingHostsThatShareHardware() {
-		assertThat(
-				missed(Map.of("failure-domains", "shared", "availability", "99.95")).orElseThrow().change().english())
-			.startsWith(said("miss.year.spread", "99.95"));
-		assertThat(
-				missed(Map.of("failure-domains", "shared", "availability", "99.99")).orElseThrow().change().english())
-			.startsWith(said("miss.year.both"));
-	}
-
-	@Test
-	void noDesignMeetsFiveNines() {
-		assertThat(missed(Map.of("availability", "99.999", "team", "dba-on-call")).orElseThrow().change().english())
-			.isEqualTo(said("miss.year.lower"));
+	@ParameterizedTest
+	@CsvSource({ "team=none, 99.9, A full disk", "failure-domains=shared, 99.95, Two hosts fail or etcd loses quorum",
+			"team=dba-on-call, 99.999, The loss of a site",
+			"team=dba-on-call&backups=none&monitoring=none, 99.99, A restore of the whole database" })
+	void aMissedTargetNamesItsLargestCause(String query, String target, String cause) {
+		Effect.Miss miss = missed(Recommendations.answers(query + "&availability=" + target)).orElseThrow();
+		assertThat(miss.message().english()).contains("a target of " + target + "% allows",
+				"The largest causes are “" + cause + "”");
 	}
 
 	private static Optional<Effect.Miss> missed(Map<String, String> answers) {

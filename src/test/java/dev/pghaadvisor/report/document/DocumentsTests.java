@@ -150,13 +150,13 @@ class DocumentsTests {
 						view.decision().order(), List.of(text), null, List.of(text), List
 							.of(text),
 						null, List.of(text)),
-				null, new Opening(text, List.of(text), text, text, text, text),
+				null, new Opening(text, List.of(text), text, text, text, text, text),
 				new DesignReasons(List
 					.of(new DesignReasons.Topic(HOSTILE, text, List.of(new Said(text, true)), List.of(text), true,
 							List.of(new DesignReasons.OtherCluster(new Remedy(text, Map.of(), List.of(text)),
 									new ReportView.Fix(text, HOSTILE, List.of(text)))))),
 						HOSTILE),
-				new Drawing(List.of(machine), text, true, text),
+				new Drawing(List.of(machine), text, true, text, ""),
 				new Recovery(List.of(new Recovery.Automatic(HOSTILE, text, text, text)), text,
 						List.of(new Recovery.Manual(text, text, text)), List.of(text)),
 				() -> details);

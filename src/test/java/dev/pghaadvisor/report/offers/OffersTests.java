@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Evaluation;
+import dev.pghaadvisor.advice.PlatformGap;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.advice.SeededAnswers;
@@ -84,8 +85,9 @@ class OffersTests {
 		String costs = fix.givesUp().toString();
 		Map<String, Boolean> faults = new HashMap<>();
 		faults.put("breaks its promise", !promise.test(then));
-		faults.put("changes the system",
-				!after.advice().answers().is("platform", before.advice().answers().option("platform")));
+		faults.put("changes the system without need",
+				!after.advice().answers().is("platform", before.advice().answers().option("platform"))
+						&& now.requirements().stream().noneMatch((one) -> PlatformGap.isOne(one, before)));
 		faults.put("only raises a limit",
 				!changed.isEmpty() && Set.of("hosts", "second-site").containsAll(changed.keySet())
 						&& after.shape().equals(before.shape()) && after.synchronous().equals(before.synchronous())

@@ -66,8 +66,10 @@ class DesignReasonsTests {
 		List<Topic> topics = view.designReasons().topics();
 
 		assertThat(topics).as(answers).hasSize(5).allMatch((topic) -> !topic.follows().isEmpty());
-		assertThat(view.opening().title().english().contains("HAProxy")).as(answers).isNotEqualTo(view.single());
-		assertThat(view.opening().toString().split("(?<=[.]) ")).as(answers).hasSize(3);
+		if (view.opening().caveat().isEmpty()) {
+			assertThat(view.opening().title().english().contains("HAProxy")).as(answers).isNotEqualTo(view.single());
+			assertThat(view.opening().toString().split("(?<=[.]) ")).as(answers).hasSize(3);
+		}
 		Finding deciding = new Arguments(advice.advice()).deciding().orElse(null);
 		assertThat(topics).as(answers).filteredOn(Topic::decides).hasSize((deciding != null) ? 1 : 0);
 		this.seen.add((deciding != null) ? deciding.effect().getClass().getSimpleName() : "tie");

@@ -109,10 +109,11 @@ class HeadlineTests {
 	}
 
 	@Test
-	void availabilityIsCoarseAndNamesWhatItExcludes() {
-		planned().map((one) -> tile(view(one), "Estimated availability")).forEach((tile) -> {
-			assertThat(tile.value().english()).matches("(\\d+([.]\\d)?|99[.]95|99[.]99|99[.]999)%");
-			assertThat(tile.wish().english()).contains(said("tile.leaves-out"));
+	void downtimeIsARoughTimeAndPassesNoTest() {
+		planned().map((one) -> tile(view(one), "Estimated downtime")).forEach((tile) -> {
+			assertThat(tile.value().english()).matches("about \\d+½?\\h(minutes|hours|days)");
+			assertThat(tile.wish().english()).contains(said("tile.average"));
+			assertThat(tile.kept()).isNotEqualTo(true);
 		});
 	}
 

@@ -22,7 +22,7 @@ class KeyResultsTests {
 		List<ReportView.Tile> tiles = view(Map.of("availability", "99.999")).tiles();
 		assertThat(tiles).first().satisfies((tile) -> {
 			assertThat(tile.about().english()).isEqualTo(said("tile.availability"));
-			assertThat(tile.wish().english()).contains(said("tile.target", "99.999"));
+			assertThat(tile.wish().english()).contains(said("tile.target-allows", "99.999", said("allowance.99.999")));
 			assertThat(tile.kept()).isFalse();
 		});
 		assertThat(view(Map.of()).tiles()).noneMatch((tile) -> Boolean.FALSE.equals(tile.kept()));
@@ -38,8 +38,8 @@ class KeyResultsTests {
 
 	@Test
 	void warnsAboutSharedHardwareIfFailureDomainsAreUnknown() {
-		assertThat(wishes(Map.of("availability", "99.95")))
-			.anyMatch((wish) -> wish.contains(said("tile.shared-hardware")));
+		assertThat(wishes(Map.of("availability", "99.95", "backups", "host", "monitoring", "prometheus")))
+			.anyMatch((wish) -> wish.contains(said("tile.target-on-separate-hardware", "99.95")));
 		assertThat(wishes(Map.of("failure-domains", "separate"))).noneMatch((wish) -> wish.contains("share"));
 		assertThat(wishes(Map.of("availability", "best-effort"))).noneMatch((wish) -> wish.contains("share"));
 	}

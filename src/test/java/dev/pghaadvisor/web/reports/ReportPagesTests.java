@@ -47,7 +47,7 @@ class ReportPagesTests {
 		assertThat(created).hasStatus(303);
 		assertThat(this.mvc.get().uri(created.getResponse().getHeader("Location") + "/details")).hasStatusOk()
 			.bodyText()
-			.contains("These assumptions cover failure rates", ">300</td>")
+			.contains("The estimate equals an availability", ">300</td>")
 			.doesNotContain("Change the assumptions");
 	}
 

@@ -96,12 +96,12 @@ class AdvicePageTests {
 	@Test
 	void customAssumptionsChangeTheTotalAndStayInTheUrl() {
 		assertThat(this.mvc.get().uri("/advice/details")).bodyText()
-			.contains("Change the assumptions", "These assumptions cover failure rates")
-			.containsPattern("with \\d+[.]\\d\u00a0min to spare")
+			.contains("Change the assumptions", said("tabs.estimate-leaves-out"))
+			.contains("about 3½\u00a0hours", "name=\"assume-restore-minutes\"", "name=\"assume-site\"")
 			.doesNotContain("Restore the defaults", "<details open=\"open\">", "assume-crash=");
 		assertThat(this.mvc.get().uri("/advice?assume-mistake-minutes=1200")).hasStatusOk()
 			.bodyText()
-			.contains(said("budget.repairs"), "Restore the defaults", "600.0\u00a0min", "value=\"1200\"",
+			.contains(said("tabs.estimate-leaves-out"), "Restore the defaults", "10\u00a0h", "value=\"1200\"",
 					"/advisor?assume-mistake-minutes=1200");
 	}
 
@@ -140,9 +140,10 @@ class AdvicePageTests {
 
 	@Test
 	void sharedHardwareWarningStaysUntilAssumptionsChange() {
-		assertThat(this.mvc.get().uri("/advice?availability=99.95")).bodyText().contains(said("tile.shared-hardware"));
+		assertThat(this.mvc.get().uri("/advice?availability=99.95")).bodyText()
+			.contains(said("tile.target-on-separate-hardware", "99.95"));
 		assertThat(this.mvc.get().uri("/advice?availability=99.95&assume-crash=5")).bodyText()
-			.doesNotContain(said("tile.shared-hardware"));
+			.doesNotContain(said("tile.target-on-separate-hardware", "99.95"));
 	}
 
 	@Test
@@ -213,8 +214,9 @@ class AdvicePageTests {
 	@Test
 	void typedAssumptionsReachTheRisksAndTheRemedies() {
 		assertThat(this.mvc.get()
-			.uri("/advice?availability=99.99&assume-two-hosts-minutes=30&assume-disk-full-minutes=30")).bodyText()
-			.contains(said("decision.score", 1, 1))
+			.uri("/advice?availability=99.99&assume-two-hosts-minutes=30&assume-disk-full-minutes=30&assume-site=0"))
+			.bodyText()
+			.contains(said("tile.target", "99.99"))
 			.doesNotContain("Missed");
 		assertThat(this.mvc.get().uri("/advice?assume-disk-full=2")).bodyText()
 			.containsPattern("name=\"instead\" value=\"[^\"]*assume-disk-full=2\"");

@@ -68,7 +68,7 @@ class DatabaseSizeTests {
 
 	@Test
 	void aLabsPagesSuggestTheSmallestSizeAndNoInstaller() {
-		assertThat(this.mvc.get().uri("/advisor?step=all&criticality=lab")).bodyText().contains("Suggested: Under 50");
+		assertThat(this.mvc.get().uri("/advisor?step=all&criticality=lab")).bodyText().contains("Suggested: Up to 50");
 		assertThat(this.mvc.get().uri("/advice?criticality=lab")).bodyText()
 			.contains("155\u00a0GB of disk", said("step.unpack"))
 			.doesNotContain("ansible-playbook");

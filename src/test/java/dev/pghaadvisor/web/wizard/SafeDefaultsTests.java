@@ -1,8 +1,10 @@
 package dev.pghaadvisor.web.wizard;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
@@ -12,6 +14,7 @@ import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
+import dev.pghaadvisor.rules.Rule;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
@@ -72,16 +75,27 @@ class SafeDefaultsTests {
 			.rules()
 			.stream()
 			.filter((rule) -> rule.effects().stream().anyMatch(Effect::decides))
-			.flatMap((rule) -> rule.when().entrySet().stream())).isNotEmpty()
-			.noneMatch((condition) -> wizard.derives(condition.getKey())
-					&& suggestions(condition.getKey()).anyMatch(condition.getValue()::contains));
+			.map(Rule::when))
+			.isNotEmpty()
+			.noneMatch((when) -> when.keySet()
+				.stream()
+				.anyMatch((question) -> wizard.derives(question)
+						&& suggestions(question, when).anyMatch(when.get(question)::contains)));
 	}
 
-	/** Every option that the wizard can choose for a question. */
-	private Stream<String> suggestions(String question) {
+	/** Every option that the wizard can choose for a question while a rule holds. */
+	private Stream<String> suggestions(String question, Map<String, Set<String>> rule) {
 		Prompt.Derivation way = this.advisor.questionnaire().prompt(question).derive().orElseThrow();
 		return Stream.concat(Stream.of(this.advisor.questionnaire().question(question).defaultOption()),
-				Stream.concat(way.options().values().stream(), way.cases().stream().map(Prompt.Case::then)));
+				Stream.concat(way.options().values().stream(),
+						way.cases().stream().filter((one) -> canBothHold(one.when(), rule)).map(Prompt.Case::then)));
+	}
+
+	private static boolean canBothHold(Map<String, List<String>> one, Map<String, Set<String>> other) {
+		return one.keySet()
+			.stream()
+			.filter(other::containsKey)
+			.noneMatch((question) -> Collections.disjoint(one.get(question), other.get(question)));
 	}
 
 	@Test

@@ -29,8 +29,8 @@ public final class SuggestedHardware {
 
 	/** The estimate for a database from each size on. No step doubles a figure. */
 	private static final NavigableMap<Integer, Hardware> FROM_GB = new TreeMap<>(
-			Map.ofEntries(Map.entry(0, new Hardware(4, 2, 25)), Map.entry(25, new Hardware(6, 2, 25)),
-					Map.entry(40, new Hardware(8, 2, 25)), Map.entry(150, new Hardware(12, 3, 40)),
+			Map.ofEntries(Map.entry(0, new Hardware(4, 2, 25)), Map.entry(51, new Hardware(6, 2, 25)),
+					Map.entry(100, new Hardware(8, 2, 25)), Map.entry(150, new Hardware(12, 3, 40)),
 					Map.entry(300, new Hardware(12, 4, 50)), Map.entry(501, new Hardware(16, 6, 50)),
 					Map.entry(600, new Hardware(24, 8, 75)), Map.entry(700, new Hardware(32, 8, 75)),
 					Map.entry(850, new Hardware(48, 12, 100)), Map.entry(1000, new Hardware(64, 16, 100)),
@@ -43,9 +43,7 @@ public final class SuggestedHardware {
 	public static Hardware of(Advice advice, Optional<Integer> databaseGb) {
 		DatabaseSize size = advice.answers().get(DatabaseSize.CHOICE);
 		WriteLoad load = advice.answers().get(WriteLoad.CHOICE);
-		Hardware least = Objects
-			.requireNonNull(FROM_GB.floorEntry(databaseGb.orElse((size == DatabaseSize.SMALL) ? 0 : size.gigabytes())))
-			.getValue();
+		Hardware least = Objects.requireNonNull(FROM_GB.floorEntry(databaseGb.orElse(size.gigabytes()))).getValue();
 		int cores = Math.max(least.cores(), (load == WriteLoad.HEAVY) ? 8 : 1);
 		// Every layout gets room for etcd, so that a lighter workload never needs more
 		// RAM.

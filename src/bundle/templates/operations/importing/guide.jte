@@ -46,6 +46,8 @@ The playbook shows its progress, and waits for as long as the copy advances. It 
 
 ## 3. Cut over
 
+**If repmgr or another tool can fail the source over, stop that tool on every old server first,** or it can promote an old replica that still accepts writes.
+
 First stop any job that connects as a superuser, because nothing keeps it from writing to the source. The same applies to the role in `secrets/source`, so give the import a login that no application or pooler uses.
 
     ansible-playbook import.yml -e stage=cutover -e really=yes

@@ -92,7 +92,8 @@ class FittingAdviceTests {
 	@Test
 	void noReadsAreDrawnToTheReportingReplica() {
 		Diagram diagram = new Diagram(view("read-scaling=now&reporting=replica").drawing());
-		assertThat(diagram.databases().getLast().label().english()).isEqualTo("Reports: port 5002");
+		assertThat(diagram.databases().getLast().job()).isEqualTo("reports");
+		assertThat(diagram.reportsPort().english()).isEqualTo("Reports: port 5002");
 		assertThat(diagram.readWires()).isEqualTo("M75 0V5H50V10");
 	}
 

@@ -26,8 +26,15 @@ public record Safeguards(ServerLoss serverLoss, boolean backups, Restore restore
 
 	/** Like backups, monitoring also counts if the files leave it to the user. */
 	public static Safeguards of(ClusterPlan plan, Survival survival) {
-		return new Safeguards(ServerLoss.of(plan), ServerLoss.alone(plan) != ServerLoss.EVERYTHING, Restore.of(plan),
+		return new Safeguards(ServerLoss.of(plan), ServerLoss.alone(plan) != ServerLoss.EVERYTHING, restore(plan),
 				plan.advice().settings().value(AddOns.MONITORING), takeover(plan, survival));
+	}
+
+	/** A cluster has one estimate, whichever of its zips installs it. */
+	private static Restore restore(ClusterPlan plan) {
+		Restore own = Restore.of(plan);
+		boolean clonesForScript = plan.shape().platform().smallZip() && own.waitsForClone();
+		return clonesForScript ? new Restore(own.gigabytes(), own.link(), 2) : own;
 	}
 
 	private static Takeover takeover(ClusterPlan plan, Survival survival) {

@@ -32,8 +32,7 @@ public record Diagram(Drawing drawing) {
 	public record Node(Machine machine, String job) {
 
 		public Message label() {
-			return this.job.equals("reports-port") ? Message.of("drawn.reports-port", Ports.HAPROXY_REPORTS)
-					: Message.of("drawn." + this.job);
+			return Message.of("drawn." + this.job);
 		}
 
 	}
@@ -96,6 +95,11 @@ public record Diagram(Drawing drawing) {
 		return Ports.HAPROXY_READ;
 	}
 
+	/** HAProxy's port for the reporting replica, or {@link Message#NONE}. */
+	public Message reportsPort() {
+		return Message.of("drawn.reports-port", Ports.HAPROXY_REPORTS).when(!this.drawing.reporting().isEmpty());
+	}
+
 	/** What PgBouncer does, or {@link Message#NONE} without it. */
 	public Message pooler() {
 		return (proxied() ? Message.of("drawn.pooler.writes") : Message.of("drawn.pooler", Ports.PGBOUNCER))
@@ -113,7 +117,7 @@ public record Diagram(Drawing drawing) {
 	private String databaseJob(Machine host) {
 		List<Machine> candidates = databaseHosts().stream().filter((one) -> !servesReports(one)).toList();
 		if (servesReports(host)) {
-			return proxied() ? "reports-port" : "reports";
+			return "reports";
 		}
 		if (candidates.size() == 1) {
 			return "server";
@@ -188,9 +192,8 @@ public record Diagram(Drawing drawing) {
 		List<String> lines = new ArrayList<>(
 				List.of(Message.of("drawing.applications").english(), "  |", this.drawing.entry().english(), "  |"));
 		if (proxied()) {
-			lines.addAll(List
-				.of(Message.of("drawn.haproxy", names(hosts((host) -> host.has(Role.HAPROXY))), writePort(), readPort())
-					.english(), "  |"));
+			Message ports = Message.of("drawn.haproxy", names(hosts((host) -> host.has(Role.HAPROXY))), writePort(), readPort());
+			lines.addAll(List.of(Message.joined(". ", List.of(ports, reportsPort())).english(), "  |"));
 		}
 		if (!pooler().equals(Message.NONE)) {
 			lines.addAll(List.of(pooler().english(), "  |"));

@@ -192,7 +192,8 @@ public record Diagram(Drawing drawing) {
 		List<String> lines = new ArrayList<>(
 				List.of(Message.of("drawing.applications").english(), "  |", this.drawing.entry().english(), "  |"));
 		if (proxied()) {
-			Message ports = Message.of("drawn.haproxy", names(hosts((host) -> host.has(Role.HAPROXY))), writePort(), readPort());
+			Message ports = Message.of("drawn.haproxy", names(hosts((host) -> host.has(Role.HAPROXY))), writePort(),
+					readPort());
 			lines.addAll(List.of(Message.joined(". ", List.of(ports, reportsPort())).english(), "  |"));
 		}
 		if (!pooler().equals(Message.NONE)) {

@@ -6,7 +6,9 @@ import java.util.List;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.request.ClusterRequest;
+import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.AnswersUpload;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.GivenAnswers;
@@ -14,6 +16,7 @@ import dev.pghaadvisor.web.input.TypedInventory;
 import dev.pghaadvisor.web.wizard.HostsPage;
 import jakarta.servlet.http.HttpServletResponse;
 
+import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -50,6 +53,22 @@ class AnswersFileController {
 		if (saved == null) {
 			return "change";
 		}
+		try {
+			return show(saved, model);
+		}
+		catch (InvalidAnswersException ex) {
+			response.setStatus(HttpStatus.BAD_REQUEST.value());
+			model.addAttribute("fileError",
+					Message.joined("\n",
+							ex.errors()
+								.stream()
+								.map((error) -> Message.sentences(error.sentence(), error.request()))
+								.toList()));
+			return "change";
+		}
+	}
+
+	private String show(ClusterRequest saved, Model model) {
 		EarlierAnswers migrated = saved.migrated(this.advisor.ruleBook());
 		model.addAttribute("unasked", migrated.unasked());
 		EarlierAnswers request = saved.isGenerated(migrated) ? migrated.spelledOut(this.advisor.ruleBook()) : migrated;

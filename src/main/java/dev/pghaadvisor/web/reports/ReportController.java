@@ -8,6 +8,7 @@ import java.util.TreeMap;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
+import dev.pghaadvisor.advice.earlier.WrittenAnswers;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.report.ReportWriter;
@@ -124,11 +125,12 @@ class ReportController {
 		model.addAttribute("again", again);
 		if (report.inventory() != null) {
 			EarlierAnswers recorded = revision.recorded();
+			Map<String, String> answers = WrittenAnswers.withDefaults(this.advisor.ruleBook(), recorded.stated(),
+					report.rulesVersion());
 			model.addAttribute("running",
 					JsonMapper.shared()
-						.writeValueAsString(new TreeMap<>(Map.of("answers", recorded.stated(), "inventory",
-								recorded.inventory(), FilesParameter.NAME, report.kind().id(), "rulesVersion",
-								report.rulesVersion()))));
+						.writeValueAsString(new TreeMap<>(Map.of("answers", answers, "inventory", recorded.inventory(),
+								FilesParameter.NAME, report.kind().id(), "rulesVersion", report.rulesVersion()))));
 		}
 	}
 

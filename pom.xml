@@ -11,7 +11,7 @@
 	<groupId>dev.pghaadvisor</groupId>
 	<artifactId>pg-ha-advisor</artifactId>
 	<!-- The release's name: its year and month, and a number for further ones in that month. -->
-	<version>2027.1.5</version>
+	<version>2027.1.6</version>
 	<name>PG HA Advisor</name>
 	<description>Recommends a PostgreSQL high-availability design, explains it, and generates a tested bundle.</description>
 

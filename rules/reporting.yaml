@@ -22,7 +22,7 @@ rules:
   - id: reporting-replica-was-asked-for
     when: { failover: [automatic], reporting: [replica], host-failures: [one] }
     then: { set: { reporting-replica: "on" } }
-    because: Pausing replay for reports would delay a failover, so the reporting replica is never promoted. It only confirms commits in strict mode, when no other replica can.
+    because: Pausing replay for reports would delay a failover, so the reporting replica is never promoted. Patroni 5 never lets it confirm commits either.
     sources: [patroni-yaml, postgresql-hot-standby]
   - id: reporting-replica-by-hand
     denies: reporting

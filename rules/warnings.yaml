@@ -97,7 +97,7 @@
   sources: [etcd3-recording, drills, patroni-releases]
 - id: traffic-control-by-hand
   when: { failover: [automatic], routing: [advanced] }
-  then: { warn: { message: "You must set your own connection limits.", change: "Add limits per client address to haproxy.cfg and limits per role in PostgreSQL. The read port is already configured." } }
+  then: { warn: { message: "You must set your own connection limits.", change: "Give each application its own role, and run ALTER ROLE NAME CONNECTION LIMIT for it. HAProxy only limits the total." } }
   because: HAProxy has one port for writes and one for reads. To split reads and writes within one connection, you need an SQL proxy.
   sources: [haproxy]
 - id: second-site-by-hand

@@ -283,7 +283,7 @@
       when: inventory_hostname == worker and wanted in ['cutover', 'back']
 
     - name: Take a full backup
-      ansible.builtin.command: /usr/local/sbin/pg-ha-backup full
+      ansible.builtin.command: /usr/local/sbin/pg-ha-backup new-base
       delegate_to: "{{ groups.pgbackrest | first | default(inventory_hostname) }}"
       async: 1000000
       poll: 2

@@ -302,7 +302,7 @@
     - name: Take a full backup
       ansible.builtin.import_tasks: tasks/back-up.yml
       vars:
-        backup_command: full
+        backup_command: new-base
 
 - name: Finish the restore
   hosts: postgresql

@@ -55,6 +55,9 @@
         policy_rc_d: 101
         lock_timeout: 600
 
+    - name: Hold the older version
+      ansible.builtin.import_tasks: tasks/hold.yml
+
 - name: Stop the newer version
   hosts: postgresql
   any_errors_fatal: true

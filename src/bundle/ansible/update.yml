@@ -97,7 +97,7 @@
 
     - name: Download the packages before anything is restarted
       ansible.builtin.command:
-        argv: "{{ ['apt-get', '-qqy', 'install', '--download-only', '--only-upgrade', '--no-install-recommends'] + updates }}"
+        cmd: apt-get -qqy install --download-only --only-upgrade --no-install-recommends --allow-change-held-packages {{ updates | join(' ') }}
       when: updates | length > 0
       async: 3600
       poll: 2
@@ -129,9 +129,13 @@
             name: pgbackrest
             state: latest
             only_upgrade: true
+            allow_change_held_packages: true
             install_recommends: false
             policy_rc_d: 101
             lock_timeout: 600
+
+        - name: Hold pgBackRest again
+          ansible.builtin.import_tasks: tasks/hold.yml
 
         - name: Restart pgBackRest
           ansible.builtin.command: systemctl restart pgbackrest.service
@@ -188,11 +192,15 @@
             name: "{{ updates }}"
             state: latest
             only_upgrade: true
+            allow_change_held_packages: true
             install_recommends: false
             policy_rc_d: 101
             lock_timeout: 600
           async: 3600
           poll: 2
+
+        - name: Hold the packages again
+          ansible.builtin.import_tasks: tasks/hold.yml
 
         - name: End the protection of the old libraries
           ansible.builtin.command: /usr/local/sbin/pg-ha-extensions release

@@ -67,6 +67,9 @@
             msg: "The packages for PostgreSQL {{ topology.postgresql.version }} can't be installed: {{ added.msg }}. {{ untouched }}"
           when: added is failed
 
+        - name: Hold the new packages
+          ansible.builtin.import_tasks: tasks/hold.yml
+
         # pg_upgrade --check doesn't restore the schema, so schema errors would otherwise only appear during the outage.
         - name: Check the disk space, the databases, the schema and any backups
           ansible.builtin.shell: |

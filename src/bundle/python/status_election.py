@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -15,6 +16,11 @@ WITHOUT_WAITING = ("off", "false", "no", "0", "local")
 
 def shared_commit_mode(config: Json) -> str:
     return str(config.get("postgresql", {}).get("parameters", {}).get("synchronous_commit")).lower()
+
+
+def release_of(answer: Json) -> tuple[int, ...]:
+    """Returns Patroni's version from an answer to /patroni, or nothing without an answer."""
+    return tuple(map(int, re.findall(r"\d+", answer.get("patroni", {}).get("version", ""))))
 
 
 @dataclass(frozen=True)
@@ -41,6 +47,12 @@ class Member:
     @property
     def lacks_watchdog(self) -> bool:
         return bool(self.answer.get("watchdog_failed"))
+
+    def ignores_outdated(self, other: Member) -> bool:
+        """Since 4.0.12 and 4.1.6, Patroni only waits for an outdated member that can still catch up."""
+        release = release_of(self.answer)
+        fixed = release >= (4, 1, 6) or (4, 0, 12) <= release < (4, 1)
+        return fixed and (other.answer.get("xlog", {}).get("replayed_location") or 0) > self.position
 
     @property
     def limitation(self) -> str:
@@ -97,7 +109,8 @@ class Election:
         return [
             other.name
             for other in self.members
-            if not other.limitation and self.is_asked(other.name) and (not other.reads_etcd or self.is_outdated(other))
+            if not other.limitation and self.is_asked(other.name)
+            if (not member.ignores_outdated(other) if self.is_outdated(other) else not other.reads_etcd)
             # While both stream, either can be ahead when the leader fails.
             if other.position > member.position or (other.unsent is not None and other is not member)
         ]

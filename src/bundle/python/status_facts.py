@@ -6,13 +6,15 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from status_clients import Clients
-from status_election import MB, WITHOUT_WAITING, Election, Json, Member
+from status_election import MB, WITHOUT_WAITING, Election, Json, Member, release_of
 
 # Two WAL files. Replicas that are merely busy differ by less.
 UNEQUAL = 32 * MB
 FULL_PERCENT = 90
 # On such a disk, one burst of WAL can use up this much. A large disk has far more left.
 LAST_BYTES = 1024 * MB
+# Patroni 5 calls the holder of the leader lock "promoted" until PostgreSQL has left recovery.
+LEADING = ("leader", "promoted")
 
 
 class Row(NamedTuple):
@@ -33,14 +35,14 @@ class Status:
         self.cluster: Json = next(filter(None, map(self.facts("cluster").get, asked)), {})
         self.config: Json = next(filter(None, map(self.facts("config").get, asked)), {})
         self.members = {member["name"]: member for member in self.cluster.get("members", [])}
-        holders = [name for name, member in self.members.items() if member["role"] in ("leader", "standby_leader")]
+        holders = [name for name, member in self.members.items() if member["role"] in (*LEADING, "standby_leader")]
         self.leader: str = next(iter(holders + self.writers), "")
         self.server: Json = self.facts("postgresql").get(self.leader, {})
         self.standby = bool(self.config.get("standby_cluster"))
         self.works = bool(self.server) and (self.standby or self.server["writable"])
         # A host that is cut off can have an old view of the lock, so only accuse a host if all views agree.
         views = self.facts("cluster").values()
-        locks = {one["name"] for view in views for one in view["members"] if one["role"] == "leader"}
+        locks = {one["name"] for view in views for one in view["members"] if one["role"] in LEADING}
         self.stale = [name for name in self.writers if len(locks) == 1 and name not in locks]
         # A standby cluster ignores synchronous mode.
         self.synchronous = self.config.get("synchronous_mode") not in (None, False, "off") and not self.standby
@@ -79,9 +81,16 @@ class Status:
             steps = (f'First free space on {full}, as under "Disks" above. Then run status.yml again.',)
         yield from (Row("" if rank else "What helps", step) for rank, step in enumerate(steps))
 
+    def confirmers(self) -> set[str]:
+        """Returns the followers that can confirm commits in strict mode. Before Patroni 5, any of them can."""
+        if release_of(self.facts("member").get(self.leader, {})) < (5,):
+            return set(self.lags)
+        tags = {name: member.answer.get("tags", {}) for name, member in self.candidates.items()}
+        return {name for name in self.lags if name in tags and not tags[name].get("nosync")}
+
     def lacks_confirmer(self) -> bool:
         """Returns whether strict mode has no replica that could confirm a commit."""
-        return self.strict and self.works and self.lags.keys() <= self.catching_up
+        return self.strict and self.works and self.confirmers() <= self.catching_up
 
     def has_stopped(self, name: str, service: str) -> bool:
         return f"{service}.service" in self.facts("stopped").get(name, [])
@@ -97,7 +106,7 @@ class Status:
 
     def straggler(self) -> str:
         """Returns the replica that the next leader's commits would wait for, if it is well behind that leader."""
-        replicas = sorted(self.lags.keys() & self.replicas, key=self.lags.__getitem__)
+        replicas = sorted(self.confirmers().intersection(self.replicas), key=self.lags.__getitem__)
         if not self.strict or len(replicas) < 2:
             return ""
         return str(replicas[1]) if self.lags[replicas[1]] - self.lags[replicas[0]] > UNEQUAL else ""

@@ -82,7 +82,7 @@ def obstacle(status: Status) -> str:
         return f"no replica can take over. {'. '.join(status.election.refusals())}."
     if full := [name for name in status.successors() if name in status.out_of_space()]:
         return f'{full[0]} could take over, but its disk is full. See "Disks" above.'
-    if status.strict and len(status.lags.keys() & status.replicas) < 2:
+    if status.strict and len(status.confirmers().intersection(status.replicas)) < 2:
         return "in strict mode, the next leader's commits would wait for a replica. Start or add another one."
     proxies = status.named("haproxy")
     spares = [name for name in proxies if name != status.leader and status.runs(name, ENTRY_SERVICES)]

@@ -15,7 +15,7 @@ from pathlib import Path
 from status_election import MB, Json
 from status_facts import Row, Status
 from status_failover import advice, verdict
-from status_settings import SAFE_LIMITS, settings
+from status_settings import SAFE_LIMITS, settings, sql_remedy
 from status_storage import archiving, backups, full_disks, identity, pages, resources, span
 
 # About a second of a gigabit link. Synchronous commits wait behind this WAL, and asynchronous ones are at risk.
@@ -111,6 +111,11 @@ def replication(status: Status) -> Iterator[Row]:
         member = status.members.get(name, {})
         if name in status.catching_up:
             yield Row("Replica", f"{name} is catching up, {status.unsent[name] / MB:.0f} MB left", True)
+        elif name in status.lags and member.get("state") == "starting":
+            # pg_rewind can ask for WAL that an idle leader hasn't written yet (PostgreSQL, libpq_source.c).
+            yield Row("Replica", f"{name} streams, but is still starting", True)
+            writer = "the leading site's leader" if status.standby else status.leader
+            yield from status.unless_out_of_space(sql_remedy(writer, "CHECKPOINT").text)
         elif name in status.lags:
             role = ROLES.get(member.get("role", ""), "")
             text = f"{name} streams, {status.lags[name] / MB:.1f} MB behind{role}"
@@ -144,8 +149,8 @@ def replication(status: Status) -> Iterator[Row]:
         none = not status.successors() and not status.is_in_doubt()
         yield Row("Replication", mode + (", but no replica can take over" if none else ""), none)
         if status.lacks_confirmer():
-            names = " or ".join(sorted(status.catching_up))
-            until = f"{names} has caught up" if names else "a replica streams"
+            names = " or ".join(sorted(status.confirmers()))
+            until = f"{names} has caught up" if names else "a replica streams that can confirm them"
             yield Row("Commits", f"wait until {until}", True)
             # Patroni's settings can't be changed without etcd.
             if status.lacks_majority():

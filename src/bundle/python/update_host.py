@@ -28,9 +28,13 @@ def matching(pattern: str, names: list[str]) -> list[str]:
 
 
 def wanted(request: Json, selections: str, extensions: list[str]) -> list[str]:
-    """Extensions for other major versions stay as they are, because a rollback needs them."""
+    """Other major versions stay as they are, because a rollback needs them. Only our own holds are overridden."""
     installed = re.findall(r"(?m)^(\S+)\s+install$", selections)
-    related = matching(r"libpq5|postgresql-(?!\d+-)|postgresql-.*-jit", installed)
+    held = re.findall(r"(?m)^(\S+)\s+hold$", selections)
+    other_servers = set(matching(r"postgresql-\d+$", installed + held)) - set(request["packages"])
+    other_majors = {name.removeprefix("postgresql-") for name in other_servers}
+    related = matching(r"libpq5|postgresql-(?!\d+-)", installed) + matching(r"postgresql-\d+-jit", installed + held)
+    related = [name for name in related if other_majors.isdisjoint(name.split("-"))]
     own = [name for name in request["packages"] if name not in extensions]
     return own + (extensions if request["extensions"] else []) + related
 

@@ -1,5 +1,5 @@
 # Starts Keepalived with the generated files in an unlucky order, and prints whether it takes the VIP in the end.
-#   keepalived_start.sh ORDER CERTIFICATE    runs in a folder with keepalived.conf, check.sh and pg-ha-order.conf
+#   keepalived_start.sh ORDER CERTIFICATE    runs in a folder with the generated files
 # Nothing answers at first. One condition recovers within a second, while the others still wait for a response.
 set -eu
 own=192.0.2.11
@@ -10,7 +10,7 @@ ip link add eth0 type veth peer name wire
 address() { ip address replace $own/24 dev eth0; }
 link() { ip link set eth0 up; ip link set wire up; }
 case $1 in
-staggered) address; link ;;
+staggered | recreated) address; link ;;
 late-address) link ;;
 late-link) address ;;
 late-network) ;;
@@ -43,6 +43,7 @@ until curl --noproxy '*' -ks -m 0.3 https://127.0.0.1:8008 || [ $? -eq 28 ]; do 
 	until sh -c "$(sed -n 's/^ExecStartPre=//p' pg-ha-order.conf)"; do sleep 1; done
 	exec keepalived --dont-fork --log-console
 ) >log 2>&1 &
+keepalived=$!
 for _ in $(seq 30); do grep -qs 'returning' log && break; sleep 0.1; done
 serve 127.0.0.1 7000
 python3 -c "
@@ -55,8 +56,28 @@ address
 link
 ip address add 192.0.2.12/32 dev lo
 touch ready
-for _ in $(seq 40); do
-	if ip -o address show to 192.0.2.100 | grep -q .; then echo 'takes the VIP'; exit; fi
+takes_vip() {
+	for _ in $(seq 40); do
+		! ip -o address show to 192.0.2.100 | grep -q . || return 0
+		sleep 1
+	done
+	return 1
+}
+
+# Keepalived 2.2 doesn't use the new interface. pg-ha-vip-ready must then ask for a restart.
+if [ "$1" = recreated ] && takes_vip; then
+	ip link delete eth0
 	sleep 1
-done
-cat log
+	ip link add eth0 type veth peer name wire
+	address
+	link
+	sleep 5
+	printf '#!/bin/sh\n[ "$1" != show ] || echo %s\n' $keepalived >systemctl
+	chmod 755 systemctl
+	if PATH=.:$PATH sh pg-ha-vip-ready | grep -q 'lost its network interface'; then
+		kill $keepalived
+		wait $keepalived || :
+		keepalived --dont-fork --log-console >log 2>&1 &
+	fi
+fi
+if takes_vip; then echo 'takes the VIP'; else cat log; fi

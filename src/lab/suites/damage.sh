@@ -40,7 +40,7 @@ damage() {
 # The member's scheduled unit. Only the script zip's fails if it finds damage.
 scheduled_check() { on "$1" 'systemctl start pg-ha-backup.service' || :; }
 a_week_later() { on "$1" "touch -c -d '8 days ago' $data/pg_stat_tmp/pg_ha_damaged"; scheduled_check "$1"; }
-rebuild() { on "$1" "$(guided 'rm -r')"; within 240 superuser "$1" 'SELECT 1'; within 240 whole; }
+rebuild() { on "$1" "cd && $(guided ' rebuild$')"; within 240 superuser "$1" 'SELECT 1'; within 240 whole; }
 
 # found_on HOST...: the guide's first step names the file on exactly these hosts.
 found_on() {

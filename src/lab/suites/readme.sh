@@ -34,9 +34,6 @@ read_steps() {
 		/^On .*:$/ { on = substr($0, 4, length($0) - 4); gsub(",", "", on) }' "$@"
 }
 
-# The guide asks for a replica from the list of members. A synchronous standby sorts last.
-candidate() { members | grep -E "$(streaming_row)" | sort -t $'\t' -k 4 | tail -n 1 | cut -f 2; }
-
 run_step() { on "$2" "cd ~ops && timeout 600 sh -exc $(printf %q "$(cat "$1")")"; }
 
 # at_once COMMAND HOST...
@@ -62,12 +59,12 @@ if 'backupHostName' in inventory: inventory.update(backupHostSshUser='ops', back
 	! grep -q s3-key "$small/README.md" || (cd "$small" && s3_keys)
 	read_steps "$small/README.md" "$small/OPERATIONS.md"
 	for step in ~/steps/??; do
-		! grep -q ' HOST' "$step" || sed -i "s/ HOST/ $(candidate)/" "$step"
 		case $(cat "$step.on") in
 		'') echo "the README doesn't say where to run $step" >&2; return 1 ;;
 		'your machine') (cd "$small" && sh -ex "$step"); try_mistakes ;;
 		*'own terminal') (cd "$small" && says 'CREATE TABLE' sh -c "timeout 15 sh $step || true"); within 240 settled ;;
 		'an application server') (cd "$small" && within 90 says '^ f$' env -i PATH="$PATH" sh -e "$step") ;;
+		'the leader') run_step "$step" "$(leader)" ;;
 		'every host') at_once "run_step $step" $hosts ;;
 		*) at_once "run_step $step" $(cat "$step.on") ;;
 		esac

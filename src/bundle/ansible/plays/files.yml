@@ -122,6 +122,9 @@
         update_cache: true
       when: here.packages | map('regex_replace', '^', 'installed ') | difference(packages.stdout_lines) | length > 0
 
+    - name: Hold the packages
+      ansible.builtin.import_tasks: ../tasks/hold.yml
+
     - name: Check that the packages created their users
       ansible.builtin.command:
         argv: "{{ ['getent', 'passwd'] + here.users }}"

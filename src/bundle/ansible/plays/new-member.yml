@@ -49,6 +49,9 @@
             stdin: "{{ described.stdout | string }}"
           register: lacking
 
+        - name: Hold those packages
+          ansible.builtin.import_tasks: ../tasks/hold.yml
+
         # Package archives drop old versions, but the databases still need their libraries.
         - name: Read the libraries that those packages lack
           ansible.builtin.command:

@@ -2,8 +2,10 @@
 
   pg-ha-backup status       shows what can be restored, and fails if backups are missing, old, damaged or incomplete
   pg-ha-backup list         lists all backups
-  pg-ha-backup full         takes a full backup now. Run it on the backup host, or on the leader if there is none
+  pg-ha-backup full         takes a full backup now, and fails if it has damaged pages. Run it on the backup host,
+                            or on the leader if there is none
   pg-ha-backup diff         likewise, but only saves the changes since the last full backup
+  pg-ha-backup new-base     like full, but only warns about damaged pages. Run after a restore or an import
   pg-ha-backup due          takes a backup if one is due or WAL is missing. Run by pg-ha-backup.timer
   pg-ha-backup pages        checks this member's pages once a week, and after a clone. Run by pg-ha-backup.timer
   pg-ha-backup trace-damage checks this member's pages if a backup has found damage since the last check
@@ -270,7 +272,17 @@ def back_up_any(kind: str) -> str:
     return kind
 
 
-def take(kind: str | None, *, promoted: bool = False) -> None:
+def expire() -> None:
+    """Since 2.60, pgBackRest expires nothing while the oldest backup that it would keep is damaged (expire.c)."""
+    try:
+        pgbackrest("expire", seconds=None)
+    except CommandFailure as failure:
+        if not (damaged := re.search(r"oldest retained backup (\S+) contains invalid page checksum", str(failure))):
+            raise
+        print(f"No backup expires yet, because the oldest one left would be the damaged {damaged[1]}.", file=sys.stderr)
+
+
+def take(kind: str | None, *, promoted: bool = False, must_be_clean: bool = False) -> None:
     if on_database_host() and not config.section("backups").flag("s3"):
         raise Failure("Run this command on the backup host.")
     if idle():
@@ -296,10 +308,12 @@ def take(kind: str | None, *, promoted: bool = False) -> None:
             kind = back_up_any(kind)
             (state() / "taken").touch()
             print(f"took a {kind} backup")
-            if damage := Repository().damage():
-                print(damage, file=sys.stderr)
+            if not (damage := Repository().damage()):
+                expire()
+            elif must_be_clean:
+                raise Failure(damage)
             else:
-                pgbackrest("expire", seconds=None)
+                print(damage, file=sys.stderr)
 
 
 def prune() -> None:
@@ -323,9 +337,10 @@ def progress() -> None:
 VERBS: dict[str, Callable[[], object]] = {
     "status": lambda: status(Repository()),
     "list": lambda: print(pgbackrest("info")),
-    "full": lambda: take("full"),
+    "full": lambda: take("full", must_be_clean=True),
+    "new-base": lambda: take("full"),
     "promoted": lambda: take("full", promoted=True),
-    "diff": lambda: take("diff"),
+    "diff": lambda: take("diff", must_be_clean=True),
     "due": lambda: take(None),
     # Listing the bucket is the only way to confirm that it exists.
     "reach": lambda: (pgbackrest("repo-ls"), Repository()),

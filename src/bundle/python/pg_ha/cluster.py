@@ -7,6 +7,7 @@ pg-ha-cluster leader       prints the leader
 pg-ha-cluster candidate    prints the best member for a switchover
 pg-ha-cluster check-pages  reads all of this member's pages, and fails if it has damage
 pg-ha-cluster repaired     likewise, but first forgets the checksum failures that PostgreSQL has counted
+pg-ha-cluster rebuild      deletes this replica's data, so that Patroni builds it again. Refuses the leader
 pg-ha-cluster damage       prints this member's known damage
 pg-ha-cluster damaged      prints the members with known damage
 pg-ha-cluster differences  lists settings in etcd that differ from bootstrap.dcs in /etc/patroni/config.yml
@@ -26,7 +27,7 @@ from typing import Any
 
 from pg_ha import activity, commits, config, logins, pages, patroni, sites, strict
 from pg_ha.patroni import Json, ask
-from pg_ha.system import RUNNING, Failure, become_postgres, dispatch, sql
+from pg_ha.system import RUNNING, Failure, become_postgres, dispatch, run, sql
 
 # These settings can't be lower on a replica than on the leader.
 NOT_LESS_THAN_THE_LEADER = (
@@ -112,10 +113,8 @@ def must_follow(member: Json, leader: Json) -> None:
     hint = "To see why, run journalctl -u patroni there"
     if member["state"] == "starting":
         hint = (
-            "WAL replay can take a long time after cloning or a crash: see journalctl -u patroni there. "
-            "If there is no progress, pg_rewind was probably interrupted. A rebuild deletes any commits that only that "
-            f"host has. If you accept that, run hactl reinit {config.section('cluster').text('name')} {member['name']} "
-            "--force"
+            "A rewound member can wait for the leader's next WAL record, so run CHECKPOINT on the leader. "
+            "If that doesn't help, see journalctl -u patroni there, and TROUBLESHOOTING.md"
         )
     raise Failure(f"{member['name']} is not replicating from {leader['name']}: its state is {member['state']}. {hint}")
 
@@ -359,6 +358,35 @@ def renew_slot(name: str) -> None:
     raise Failure(f"The slot {name} is still in use. Stop Patroni on its replica, and run this again.")
 
 
+def require_other_leader(name: str) -> None:
+    """Asks each member itself, because the list in etcd is a loop old, and this host's Patroni can be stopped."""
+    known = config.section("patroni")
+    for member, address in zip(known.texts("members"), known.texts("addresses"), strict=True):
+        try:
+            leader = ask("/leader", host=address)
+        except Failure:
+            continue
+        if member == name:
+            raise Failure(f"Nothing was deleted, because {name} is the leader. Run switchover.yml first.")
+        if leader.get("pause"):
+            raise Failure("Nothing was deleted, because Patroni builds no replica in maintenance mode.")
+        if leader["state"] == "running":
+            return
+    raise Failure("Nothing was deleted, because no other member leads.")
+
+
+def rebuild() -> None:
+    name = config.section("host").text("name")
+    require_other_leader(name)
+    run("systemctl", "stop", "patroni.service")
+    try:
+        # This member can have taken over in the meantime.
+        require_other_leader(name)
+        run("rm", "-rf", config.section("postgresql").path("data_dir"))
+    finally:
+        run("systemctl", "start", "patroni.service")
+
+
 def main(words: Sequence[str]) -> None:
     dispatch(
         __doc__,
@@ -370,6 +398,7 @@ def main(words: Sequence[str]) -> None:
             "candidate": lambda: print(candidate()),
             "check-pages": pages.check,
             "repaired": pages.check_repair,
+            "rebuild": rebuild,
             "damage": pages.print_damage,
             "damaged": print_damaged,
             "differences": differences,

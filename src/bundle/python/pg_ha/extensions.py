@@ -205,7 +205,7 @@ def match() -> None:
     if names:
         os.environ["DEBIAN_FRONTEND"] = "noninteractive"
         options = ("-qy", "--no-install-recommends", "--allow-downgrades", "-o", "DPkg::Lock::Timeout=600")
-        run("apt-get", "install", *options, *names)
+        run("apt-get", "install", "--allow-change-held-packages", *options, *names)
     for name in wanted["libraries"]:
         if not exists(name):
             print(name)

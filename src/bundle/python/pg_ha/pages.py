@@ -27,6 +27,10 @@ def own_damage() -> str:
     """Returns a sentence about this member's damage, or nothing if it has none or PostgreSQL is down."""
     with contextlib.suppress(Failure):
         if found := sql(DAMAGE.read_text(encoding="utf-8"), "-d", "postgres"):
+            if "checksum failures in" in found:
+                # A full disk must not hide the damage.
+                with contextlib.suppress(OSError):
+                    state("failed").touch()
             return f"{config.section('host').text('name')} has {found}. {GUIDE}."
     return ""
 

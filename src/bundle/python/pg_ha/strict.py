@@ -57,6 +57,14 @@ def commits_wait(present: Json) -> bool:
     return is_on(present) and commit not in ("off", "false", "no", "0", "local")
 
 
+def confirmers(leader: Json) -> set[str]:
+    """Returns the members that can confirm commits. Patroni 5 doesn't let the reporting replica do that."""
+    known = config.section("patroni")
+    if int(leader["patroni"]["version"].split(".")[0]) < 5:
+        return set(known.texts("members"))
+    return set(known.texts("members")) - {known.text("reporting_replica")}
+
+
 def positions() -> Json:
     found: Json = json.loads(SESSION.line(POSITIONS, INTERVAL))
     return found
@@ -84,7 +92,7 @@ def adjust(backlog: int | None = None) -> int | None:
         files, present = patroni.settings()["bootstrap"]["dcs"], ask("/config")
         members = set(config.section("patroni").texts("members"))
         streaming = {one["application_name"] for one in member.get("replication", []) if one["state"] == "streaming"}
-        replicas, waits, limit = len(streaming & members), commits_wait(present), int(present.get(LIMIT, 0))
+        replicas, waits, limit = len(streaming & confirmers(member)), commits_wait(present), int(present.get(LIMIT, 0))
         # Any other limit is the administrator's.
         lowered = limit == LAG and files[LIMIT] >= UNLIMITED
         server = positions() if waits else {}

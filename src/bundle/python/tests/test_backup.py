@@ -125,6 +125,23 @@ class BackupTests(RepositoryTest):
         backup.VERBS["pages"]()
         self.assertEqual(time.strftime("%u %H:%M", time.localtime(scan.call_args.args[0])), "7 02:00")
 
+    def test_only_a_backup_by_hand_fails_for_damage(self):
+        self.replace(backup, "back_up", side_effect=lambda kind: self.add_backup(kind, time.time(), error=True))
+        for verb in ("full", "diff"):
+            self.assertRaisesRegex(Failure, "has damaged pages", backup.VERBS[verb])
+        backup.VERBS["new-base"]()
+        self.assertIn("has damaged pages", self.errors.getvalue())
+        self.assertNotIn("expire", self.commands)
+
+    def test_expiry_waits_while_it_would_leave_a_damaged_backup_as_the_oldest(self):
+        refusal = "ERROR: [026]: oldest retained backup 20270101-020000F contains invalid page checksum(s)"
+        self.failures["expire"] = [CommandFailure(refusal, 104)]
+        backup.VERBS["full"]()
+        self.assertIn("would be the damaged 20270101-020000F", self.errors.getvalue())
+        self.assertEqual(self.commands.count("expire"), 1)
+        self.failures["expire"] = [CommandFailure("unable to remove path", 104)]
+        self.assertRaisesRegex(Failure, "unable to remove", backup.VERBS["full"])
+
     def test_the_first_damaged_backup_expires_nothing(self) -> None:
         self.replace(backup, "back_up", side_effect=lambda kind: self.add_backup(kind, time.time(), error=True))
         backup.take("full")

@@ -207,3 +207,36 @@ class ClusterTests(HostTest):
 
     def test_a_custom_archive_command_stays(self) -> None:
         self.assertEqual(self.compare({"archive_command": "/bin/true"}, {"archive_command": "wal-g push %p"}), "")
+
+
+class RebuildTests(HostTest):
+    def setUp(self):
+        super().setUp()
+        self.settings["patroni"] = {"members": ["pg1", "pg2"], "addresses": ["pg1", "pg2"]}
+        self.leaders = {"pg2": {"state": "running"}}
+        self.replace(cluster, "ask", side_effect=self.answer)
+        self.command = self.replace(cluster, "run")
+
+    def answer(self, _path, host):
+        if host not in self.leaders:
+            raise Failure("503")
+        return self.leaders[host]
+
+    def steps(self):
+        return [call.args[1] for call in self.command.call_args_list]
+
+    def test_a_replica_is_deleted_while_it_is_stopped(self):
+        cluster.rebuild()
+        self.assertEqual(self.steps(), ["stop", "-rf", "start"])
+
+    def test_nothing_is_touched_unless_another_member_leads(self):
+        running = {"state": "running"}
+        for leaders in ({"pg1": running}, {}, {"pg2": {"state": "stopped"}}, {"pg2": running | {"pause": True}}):
+            self.leaders = leaders
+            self.assertRaisesRegex(Failure, "Nothing was deleted", cluster.rebuild)
+        self.command.assert_not_called()
+
+    def test_a_member_that_took_over_meanwhile_keeps_its_data(self):
+        self.command.side_effect = lambda *_: self.leaders.clear()
+        self.assertRaisesRegex(Failure, "Nothing was deleted", cluster.rebuild)
+        self.assertEqual(self.steps(), ["stop", "start"])

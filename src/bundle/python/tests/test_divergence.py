@@ -1,8 +1,10 @@
 """Tests when pg-ha-divergence restarts Patroni."""
 
 import json
+import os
 import time
 from typing import Any
+from unittest import mock
 
 from support import HostTest
 
@@ -96,5 +98,55 @@ class DivergenceTests(HostTest):
 
     def test_a_stopped_patroni_is_no_failure(self) -> None:
         self.ask.side_effect = Failure("Patroni is not responding")
+        divergence.repair()
+        self.command.assert_not_called()
+
+
+class ElectionTests(HostTest):
+    def setUp(self):
+        super().setUp()
+        self.member = {"role": "replica", "state": "running", "timeline": 2, "cluster_unlocked": True}
+        self.member["xlog"] = {"replayed_location": 901}
+        self.members = [{"name": name, "role": "replica", "timeline": line} for name, line in (("pg1", 2), ("pg2", 3))]
+        self.shared = {"check_timeline": True, "loop_wait": 5}
+        answers = {"/patroni": self.member, "/cluster": {"members": self.members}, "/config": self.shared}
+        self.replace(divergence, "ask", side_effect=answers.get)
+        self.replace(patroni, "send", return_value=(200, json.dumps([[1, 500], [2, 900]])))
+        self.sleep = self.replace(time, "sleep")
+        self.command = self.replace(divergence, "run")
+        self.enterContext(mock.patch.object(divergence, "STEPPED_ASIDE", self.folder / "aside"))
+
+    def test_a_diverged_member_stops_once_for_the_same_members_and_a_unit_starts_it_again(self):
+        divergence.repair()
+        divergence.repair()
+        self.command.assert_called_once()
+        self.assertRegex(" ".join(self.command.call_args.args), "ExecStopPost=.*start patroni.*stop patroni; sleep 15")
+        self.members.append({"name": "pg3", "role": "replica", "timeline": 3})
+        divergence.repair()
+        os.utime(divergence.STEPPED_ASIDE, (0, 0))
+        divergence.repair()
+        self.assertEqual(self.command.call_count, 3)
+
+    def test_any_holder_of_the_lock_is_a_leader(self):
+        for role in ("leader", "promoted", "standby_leader"):
+            self.members[1] |= {"role": role, "state": "starting"}
+            divergence.repair()
+        self.command.assert_not_called()
+
+    def test_a_member_that_blocks_no_one_keeps_running(self):
+        for part, change in (
+            (self.member, {"cluster_unlocked": False}),
+            (self.member, {"pause": True}),
+            (self.member, {"xlog": {"replayed_location": 900}}),
+            (self.members[1], {"timeline": 2}),
+            (self.shared, {"check_timeline": False}),
+            (self.shared, {"standby_cluster": {"host": "other"}}),
+        ):
+            with self.subTest(change), mock.patch.dict(part, change):
+                divergence.repair()
+                self.command.assert_not_called()
+
+    def test_an_election_gets_its_time_first(self):
+        self.sleep.side_effect = lambda _: self.member.pop("cluster_unlocked")
         divergence.repair()
         self.command.assert_not_called()

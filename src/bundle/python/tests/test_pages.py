@@ -37,3 +37,10 @@ class PagesTests(HostTest):
         for moment, scans in ((0, 1), (0, 1), (time.time() + 60, 2)):
             pages.scan_unless_since(moment)
             self.assertEqual(scan.call_count, scans)
+
+    def test_reported_checksum_failures_leave_a_mark_that_survives_a_crash(self):
+        self.replace(pages, "DAMAGE")
+        for found, marked in (("", False), ("checksum failures from before", False), ("checksum failures in a", True)):
+            self.sql.return_value = found
+            pages.own_damage()
+            self.assertEqual(pages.state("failed").exists(), marked)

@@ -289,6 +289,29 @@ class ElectionTests(StatusTest):
             "^(?!.*accept losing).*pg1 must wait for pg3.*pg3 is on timeline 4.*What helps +pg1 .*takes over while pg3"
             ".*On pg3, run: systemctl stop patroni; sleep 30; systemctl start patroni"
         )
+        for version, blocks in (("4.0.11", True), ("4.0.12", False), ("4.1.5", True), ("4.1.6", False), ("5.0", False)):
+            for member in self.members.values():
+                member["patroni"] = {"version": version}
+            self.assertEqual("stop patroni" in str(report(self.topology, self.seen, [])), blocks, version)
+
+    def test_a_member_that_is_being_promoted_has_the_lock(self):
+        self.cluster["members"][0]["role"] = "promoted"
+        self.server["writable"] = False
+        self.says("pg1 has the leader lock, but isn't promoted yet")
+
+    def test_patroni_5_does_not_let_the_reporting_replica_confirm_commits(self):
+        self.config["synchronous_mode_strict"] = True
+        self.keys |= {"standbys": ["pg2"], "quorum": 0}
+        self.members["pg3"]["tags"] = {"nosync": True, "nofailover": True}
+        self.expect("", "now: pg2 can take over")
+        self.members["pg1"]["patroni"] = {"version": "5.0.0"}
+        self.expect("", "NOT.*commits would wait")
+        del self.followers[0]
+        self.expect("Commits +wait until a replica", "NOT")
+
+    def test_a_starting_member_that_streams_needs_a_checkpoint_and_no_rebuild(self):
+        self.cluster["members"][2]["state"] = "starting"
+        self.says("^(?!.*reinit).*! Replica +pg3 streams, but is still starting.*On pg1, run: .* -c CHECKPOINT")
 
     def test_nothing_is_promised_without_the_keys(self):
         for host in self.seen.values():

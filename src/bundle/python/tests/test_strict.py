@@ -17,8 +17,8 @@ FILES = {
 class StrictTests(HostTest):
     def setUp(self):
         super().setUp()
-        self.settings["patroni"] = {"members": ["pg1", "pg2", "pg3"]}
-        self.present, self.member = dict(FILES), {"state": "running"}
+        self.settings["patroni"] = {"members": ["pg1", "pg2", "pg3"], "reporting_replica": ""}
+        self.present, self.member = dict(FILES), {"state": "running", "patroni": {"version": "4.0.7"}}
         self.server, self.backlog = {"waits": True, "written": 100, "flushed": {}}, None
         self.server |= {"sessions": [], "weak_sessions": []}
         self.enterContext(mock.patch.object(commits, "WEAK_SESSIONS", self.folder / "weak"))
@@ -38,6 +38,12 @@ class StrictTests(HostTest):
     def test_a_crash_only_fails_over_while_two_members_stream(self):
         self.assertEqual(self.limits(pg2="streaming", pg3="catchup", subscriber="streaming"), (60, 2**40))
         self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (0, 2**40))
+
+    def test_the_reporting_replica_only_counts_before_patroni_5(self):
+        self.settings["patroni"]["reporting_replica"] = "pg3"
+        for version, timeout in (("4.1.6", 0), ("5.0.0", 60)):
+            self.member["patroni"] = {"version": version}
+            self.assertEqual(self.limits(pg2="streaming", pg3="streaming"), (timeout, 2**40))
 
     def test_the_limits_end_however_strict_mode_ends(self):
         for change in (

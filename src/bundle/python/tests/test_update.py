@@ -5,14 +5,19 @@ import unittest
 from update_host import decide, wanted
 
 GIS = "postgresql-17-postgis-3"
-REQUEST = {"packages": ["patroni", GIS], "roles": ["postgresql"], "extensions": False, "cancel": False}
+PACKAGES = ["patroni", "postgresql-17", GIS]
+REQUEST = {"packages": PACKAGES, "roles": ["postgresql"], "extensions": False, "cancel": False}
 
 
 class UpdateTests(unittest.TestCase):
-    def test_extensions_and_held_packages_stay(self) -> None:
-        related = ["libpq5:amd64", "postgresql-17", "postgresql-17-jit"]
-        selections = "".join(f"{name}\t\tinstall\n" for name in [*related, GIS, "postgresql-16-cron"])
-        self.assertEqual(wanted(REQUEST, selections + "postgresql-16\thold\n", [GIS]), ["patroni", *related])
+    def test_extensions_other_major_versions_and_the_users_own_holds_stay(self) -> None:
+        installed = ["libpq5:amd64", "postgresql-client-17", "postgresql-plperl-16"]
+        ours = ["postgresql-17", "postgresql-17-jit", GIS, "postgresql-16", "postgresql-16-jit", "postgresql-16-cron"]
+        selections = "".join(f"{name}\t\tinstall\n" for name in installed)
+        selections += "".join(f"{name}\t\thold\n" for name in [*ours, "postgresql-common"])
+        self.assertEqual(
+            wanted(REQUEST, selections, [GIS]), ["patroni", "postgresql-17", *installed[:2], "postgresql-17-jit"]
+        )
         self.assertIn(GIS, wanted(REQUEST | {"extensions": True}, selections, [GIS]))
 
     def test_only_updated_services_restart(self) -> None:

@@ -19,7 +19,7 @@ These systemd units run in addition to Patroni, and act without asking you. To s
 | `pg-ha-strict.service` | **Edits Patroni's failover settings,** as described below. | A crash can stop writes for longer, or promote a stale replica. |
 @endif
 @if(cluster.installs("pg-ha-divergence.timer"))
-| `pg-ha-divergence.timer` | **Restarts Patroni** on a replica that has diverged from the leader's timeline, so that Patroni rewinds the replica. | That replica can't stream until you restart its Patroni. |
+| `pg-ha-divergence.timer` | **Restarts Patroni** on a replica that has diverged from the leader's timeline, so that Patroni rewinds the replica. If there is no leader, it stops that Patroni for three loops, so that the others can elect one. | That replica can't stream until you restart its Patroni, and can block an election. |
 @endif
 @if(cluster.installs("pg-ha-etcd-yield.timer"))
 | `pg-ha-etcd-yield.timer` | Moves the etcd leader away from the PostgreSQL leader's host. | If that host fails, the failover takes several seconds longer. |

@@ -68,10 +68,12 @@ Playbooks install [minor updates](UPGRADE.md#minor-updates) and [new major versi
 
 ### Upgrade packages by hand
 
-${cluster.single() ? "" : "Upgrade the replicas first, one at a time. Then switch over and upgrade the old leader. "}Unattended upgrades skip these packages (`/etc/apt/apt.conf.d/60pg-ha`).
+${cluster.single() ? "" : "Upgrade the replicas first, one at a time. Then switch over and upgrade the old leader. "}`apt upgrade` and unattended upgrades skip the packages in `apt-mark showhold`. Installing one ends its hold, so use this command:
 
-- PostgreSQL: `apt-get update && apt-get install --only-upgrade postgresql-${cluster.platform().postgresql()}`, then `hactl restart ${cluster.name()} HOST`. Until that restart, the server keeps running the old version. `hactl version ${cluster.name()}` shows each member's version.
-- Extensions: use [`update.yml`](UPGRADE.md#extensions). `apt-get upgrade` can remove a library that your databases still use.
+    apt-get update && apt-get install --only-upgrade --allow-change-held-packages PACKAGE && apt-mark hold PACKAGE
+
+- PostgreSQL: upgrade `postgresql-${cluster.platform().postgresql()}`, then run `hactl restart ${cluster.name()} HOST`. Until that restart, the server keeps running the old version. `hactl version ${cluster.name()}` shows each member's version.
+- Extensions: use [`update.yml`](UPGRADE.md#extensions). apt can remove a library that your databases still use. After you install a new extension, run `apt-mark hold` for its package.
 - Patroni: upgrading the package restarts both Patroni and PostgreSQL.
 - etcd: ${cluster.single() ? "PostgreSQL keeps running while etcd restarts." : "upgrade one member at a time."}
 ${cluster.plan().haproxy() == null ? (cluster.keepalived() ? "- Keepalived: only on a host without the VIP.\n" : "") : cluster.keepalived() ? "- HAProxy and Keepalived: only on a host without the VIP.\n" : "- HAProxy: one host at a time.\n"}

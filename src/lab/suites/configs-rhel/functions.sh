@@ -5,7 +5,7 @@ config=/etc/patroni/patroni.yml
 prepare_host() {
 	offer "$1"
 	ssh "$(address "$1")" 'cat >/usr/sbin/dnf' <"$suites/configs-rhel/stand-in.sh"
-	ssh -n "$(address "$1")" 'cd /usr/sbin && chmod 755 dnf && for name in selinuxenabled restorecon setsebool reboot subscription-manager; do ln -sf dnf $name; done &&
+	ssh -n "$(address "$1")" 'cd /usr/sbin && chmod 755 dnf && for name in rpm selinuxenabled restorecon setsebool reboot subscription-manager; do ln -sf dnf $name; done &&
 		printf "%s\n" ID=rocky PLATFORM_ID=platform:el9 >/etc/os-release'
 	[ "$1" != pg2 ] || ssh -n "$(address "$1")" "sed -i 's/^ID=.*/ID=\"rhel\"/' /etc/os-release"
 	move_ssh "$1"

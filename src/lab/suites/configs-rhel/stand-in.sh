@@ -1,5 +1,5 @@
 #!/bin/sh
-# Stands in for dnf, subscription-manager, SELinux's tools and reboot on a Debian host. pg3 has no SELinux policy.
+# Stands in for dnf, rpm, subscription-manager, SELinux's tools and reboot on a Debian host. pg3 has no SELinux policy.
 # dnf installs Debian's builds, with the paths and units of PGDG's RPMs (pgrpms, patroni.service and etcd.spec).
 set -eu
 echo "${0##*/} $*" >>/var/log/stand-ins
@@ -7,11 +7,13 @@ case "${0##*/} $*" in
 "dnf -y upgrade") exec touch /var/lib/upgraded ;;
 "dnf -qy check-update "*) [ -e /var/lib/upgraded ] || exit 100; exit ;;
 "dnf -qy --downloadonly install "*) [ ! -e /var/lib/lagging ] || { echo 'nothing provides python3.12-click' >&2; exit 1; }; exit ;;
+"rpm -qa "*) exec cat /var/lib/rpms ;;
 "dnf install -y firewalld "*) shift 2 ;;
 selinuxenabled* | restorecon* | setsebool*) [ "$(uname -n)" != pg3 ] || exit 255; exit ;;
 *) exit ;;
 esac
 
+printf '%s\n' "$@" >/var/lib/rpms
 major=$(echo "$*" | sed -n 's/.*postgresql\([0-9]*\)-server.*/\1/p')
 packages=
 for name; do

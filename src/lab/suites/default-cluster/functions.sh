@@ -1,1 +1,2 @@
 . "$suites/failures.sh"
+. "$suites/stalls.sh"

@@ -39,12 +39,23 @@ wait $commit
 on pg3 'systemctl start patroni'
 healthy
 
-# Writes continue after a failover, with only the reporting replica left to acknowledge them.
+# After a failover, only the reporting replica is left to confirm commits, which Patroni 5 doesn't allow.
+inserts() { timeout 5 psql -XAtqc 'INSERT INTO ledger VALUES (3)'; }
+version=$(on pg1 'patroni --version')
+if [[ $version = 'patroni 4'* ]]; then forecast='would survive'; else forecast='commits would wait'; fi
+within 90 says "$forecast" eval 'play status.yml || :'
 start_writer
 on "$first" 'systemctl stop patroni'
 within 60 leads "$second"
-within 60 timeout 5 psql -XAtqc 'INSERT INTO ledger VALUES (3)'
-stop_writer 'leader stopped'
+if [[ $version != 'patroni 4'* ]]; then
+	sleep 20
+	not inserts
+	refused 'Commits +wait until a replica' play status.yml
+	on "$first" 'systemctl start patroni'
+fi
+within 120 inserts
+stop_writer "leader stopped, with $version"
+on "$first" 'systemctl stop patroni'
 
 # The reporting replica is never promoted, even if it is the last member running.
 on "$second" 'systemctl stop patroni'

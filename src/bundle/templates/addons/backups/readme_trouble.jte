@@ -47,7 +47,7 @@ Add space to the repository, or shorten the retention period in the advisor. To 
 
 The backup host only accepts database hosts with exactly its own pgBackRest version. A new host gets the newest version, so `site.yml` compares the versions before it starts any service. To install the newest version everywhere, run these commands, then `site.yml`. PostgreSQL keeps running.
 
-    ansible pgbackrest:postgresql -m ansible.builtin.apt -a 'name=pgbackrest state=latest only_upgrade=true update_cache=true'
+    ansible pgbackrest:postgresql -m ansible.builtin.apt -a 'name=pgbackrest state=latest only_upgrade=true allow_change_held_packages=true update_cache=true'
     ansible pgbackrest:postgresql -m ansible.builtin.command -a 'systemctl try-restart pgbackrest.service'
 
 @endif

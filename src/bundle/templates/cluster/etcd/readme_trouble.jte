@@ -26,7 +26,7 @@ On the leader, `journalctl -u patroni` shows `failed to update leader lock` duri
     Pin: origin apt.postgresql.org
     Pin-Priority: 500
 
-Then add the repository (see https://www.postgresql.org/download/linux/debian/). Deploy the new files (`ansible-playbook site.yml`). Run `apt-get update && apt-get install patroni` on one host at a time. Upgrade the leader last, after a switchover. `preflight.sh` accepts Patroni 4.1.3 and later 4.1 versions. These versions weren't tested on ${cluster.platform().title()}.
+Then add the repository (see https://www.postgresql.org/download/linux/debian/). Deploy the new files (`ansible-playbook site.yml`). Run `ansible-playbook update.yml`, which updates one host at a time. `preflight.sh` accepts Patroni 4.1.3 and later. These versions weren't tested on ${cluster.platform().title()}.
 
 @endif
 ### etcd refuses writes and `${cluster.etcdctlByName()} alarm list` shows `NOSPACE`

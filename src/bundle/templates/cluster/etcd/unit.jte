@@ -1,3 +1,5 @@
+@import dev.pghaadvisor.bundle.view.TlsFiles
+@import dev.pghaadvisor.plan.network.Urls
 @param dev.pghaadvisor.bundle.view.HostView host
 # Always restart this service, no matter how often it exits. Otherwise the cluster could silently
 # lose redundancy.
@@ -21,6 +23,15 @@ TimeoutStartSec=infinity
 Environment=NO_PROXY=*
 Restart=always
 RestartSec=1
+@if(host.platform().misreadsStoppingEtcd())
+!{var login = host.tls() ? " --cacert=" + TlsFiles.ETCD_CA + " --cert=" + TlsFiles.ETCD + " --key=" + TlsFiles.ETCD : "";}
+# While etcd shuts down, it answers with an error that Patroni before 4.0.8 can't read, so the leader restarts
+# PostgreSQL (patroni/patroni#3562). A broken connection only makes Patroni try the next member. This member therefore
+# hands over etcd's leadership, as its own shutdown would, and is then killed. Its log is on disk after every write.
+ExecStop=-/bin/sh -c '[ -n "$$MAINPID" ] || exit 0; ask() { etcdctl --command-timeout=2s --endpoints=${host.urls().etcd(Urls.LOOPBACK)}${login} "$$@" 2>/dev/null; }; for id in $$(ask member list | grep -vF ", ${host.name()}, " | cut -d, -f1); do ! ask move-leader $$id || break; done'
+KillSignal=SIGKILL
+SuccessExitStatus=SIGKILL
+@endif
 # The kernel should kill etcd last when memory runs out, because without etcd the leader loses its
 # lock.
 OOMScoreAdjust=-900

@@ -285,7 +285,7 @@ watchdog:
 tags:
   @if(Reporting.isOn(host))
   # The reporting replica lags on purpose. This replica only serves reporting queries and never becomes the leader.
-  # Patroni doesn't choose it as a synchronous replica, but in strict mode it confirms commits if no other replica can.
+  # Patroni doesn't choose it as a synchronous replica.
   @endif
   nofailover: ${Reporting.isOn(host)}
   noloadbalance: ${Reporting.isOn(host)}

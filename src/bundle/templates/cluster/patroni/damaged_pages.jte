@@ -8,34 +8,45 @@
 !{var psql = cluster.platform().binDir() + "/psql";}
 ${heading} Damaged pages
 
-A faulty disk can damage a page, and queries that need it then fail with `invalid page in block`. Replication doesn't copy the damage, but a clone or a restore does. @if(playbooks)`status.yml` names@else`pg-ha-backup.service` fails on@endif each member on which PostgreSQL has found an invalid checksum.
+A faulty disk can damage a page, and queries that need it then fail with `invalid page in block`. Replication doesn't copy the damage, but a clone or a restore does. ${playbooks ? "`status.yml`" : "`sh install.sh status`"} names each member on which PostgreSQL has found an invalid checksum.
 @if(backups)
-${"\n"}Each member's pages are also read once a week and after a clone, and each backup checks the pages that it copies. **No backup expires until there is a clean one again,** so the repository grows. Don't delete older backups by hand meanwhile.
+${"\n"}Each member's pages are also read once a week and after a clone, and each backup checks the pages that it copies. **No backup expires until there is a clean one again,** so the repository grows. Don't delete older backups by hand meanwhile. With pgBackRest 2.60 or later, expiry also waits while a damaged full backup would be the oldest one left, and each backup logs that.
 @endif
 ${""}
-Take these steps as root:
+Take these steps as root${playbooks ? "" : ", in the folder that you copied to"}:
 
+@if(!playbooks && !backups)
+1. Query the table that the error named${cluster.single() ? "" : " on every member"}, and run `sh install.sh status` again. PostgreSQL only notices a damaged page when it reads that page.
+@else
 1. Run this on ${cluster.single() ? "the server" : "every database host"}. It reads all pages while PostgreSQL keeps running, and names the damaged files. It can miss a page whose header is destroyed, so also query any table that ${backups ? "a backup or " : ""}an error has named${cluster.single() ? "" : ", on each member"} first.
 
        ${program} check-pages
 
+@endif
 2. Check ${cluster.single() ? "the" : "each damaged host's"} disk with `journalctl -k`, and replace it if it has errors.
 @if(cluster.single())
 3. [Repair the damaged relations](#repair-the-leader).
 @else
-3. **If the leader is damaged,** switch over to a clean replica, with its name for HOST. If no clean replica can take over, [repair the leader](#repair-the-leader) instead.
+3. **If the leader is damaged,** switch over to a clean replica${playbooks ? "" : " by running this on the leader"}, with the replica's name for HOST. If no clean replica can take over, [repair the leader](#repair-the-leader) instead.
 
-       @if(playbooks)ansible-playbook switchover.yml -e to=HOST@else@template.installer.script.switchover(cluster = cluster)@endif
+       @if(playbooks)ansible-playbook switchover.yml -e to=HOST@else${""}sh install.sh switchover HOST@endif
 
-   **Once the leader is clean,** rebuild each replica that still has damage, one at a time. This deletes its data, so wait until it streams again before you rebuild the next.
+   **Once the leader is clean,** rebuild each replica that still has damage, one at a time, by running this there. It deletes the replica's data, and refuses unless another member leads. Wait until the replica streams again before you rebuild the next.
 
-       systemctl stop patroni && rm -r ${cluster.dataDir()} && systemctl start patroni
+       ${playbooks ? "pg-ha-cluster rebuild" : "sh install.sh rebuild"}
 
 @endif
+@if(!playbooks && !backups)
+4. If you repaired a relation, run this on ${cluster.single() ? "the server" : "each host that had damage"}. The status then ignores the earlier checksum failures.
+
+       runuser -u postgres -- touch ${cluster.dataDir()}/pg_stat_tmp/pg_ha_repaired
+
+@else
 4. Run this on ${cluster.single() ? "the server" : "each host that had damage"}. It ends the report if no damaged page is left.
 
        ${program} repaired${playbooks ? "" : " && systemctl reset-failed pg-ha-backup.service"}
 
+@endif
 @if(backups)
 5. Take a full backup on ${cluster.addOns().s3() ? "the leader" : cluster.view().names(Role.PGBACKREST)}, because a differential one can reuse the damaged file:
 

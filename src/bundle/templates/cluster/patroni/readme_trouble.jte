@@ -19,7 +19,7 @@ Once the replicas stream again, run `site.yml` to return to strict mode.
 
 ### Commits succeed although no replica is streaming
 
-When no replica is available, Patroni sets `synchronous_standby_names` to `*`, which matches any replication client. `pg_receivewal`, a logical subscriber or a standby site can then confirm commits. Writes continue, but none of those clients can take over in a failover, so bring a replica back as soon as you can. `verify.yml` reports this state${cluster.addOns().monitoring() ? ", and the alert `NoSynchronousStandby` fires" : ""}.
+When no replica is available, Patroni before version 5 sets `synchronous_standby_names` to `*`, which matches any replication client. `pg_receivewal`, a logical subscriber or a standby site can then confirm commits. Writes continue, but none of those clients can take over in a failover, so bring a replica back as soon as you can. `verify.yml` reports this state${cluster.addOns().monitoring() ? ", and the alert `NoSynchronousStandby` fires" : ""}.
 
 @if(cluster.addOns().backedUp())
 ### A replica logs `PANIC: could not open file`
@@ -76,6 +76,10 @@ Cloning ${copying.rebuild().gigabytes()} GB from the leader takes ${copying.rebu
 If the leader writes more than ${copying.maxWalRate()} of WAL on average, it invalidates the replication slot. @if(cluster.addOns().backedUp())The replica then needs the WAL from the archive.@else${""}The clone is then unusable, so @if(!copying.rebuild().isAtMaxRate())raise `max-rate`, @endif${""}use a larger WAL disk and raise `max_slot_wal_keep_size`, or clone when the write load is lower.@endif${"\n"}
 
 ### A former leader stays in `starting`
+
+On an idle cluster, a rewound member can wait for a WAL record that the leader hasn't written yet. Run this on the leader first, and the member opens within seconds:
+
+    runuser -u postgres -- psql -p 5432 -c CHECKPOINT
 
 If the member started before it could be rewound, `pg-ha-divergence.timer` restarts Patroni within about a minute, and Patroni rewinds it. If startup still lasts longer than it should take to copy the WAL, `pg_rewind` was probably interrupted. Rewinds are interrupted when the new leader also fails. If a rewind from a healthy leader fails, Patroni deletes the former leader's data and rebuilds that member. Don't stop Patroni or reboot the host while the last lines of `journalctl -u patroni` show `running pg_rewind`. If the log shows no progress for several minutes and there is a new leader, rebuild the former leader with `hactl reinit ${cluster.name()} HOST --force`. That deletes any commits that only this host has, so copy its data directory first if you might need them.
 

@@ -9,7 +9,7 @@ A commit only waits for a replica while `synchronous_commit` is on. A failover c
 | a session that sets it itself | You can't. | Remove it from the application's SQL and connection options. |
 
 @if(!cluster.platform().installed())
-Nothing on the hosts checks these settings.${cluster.plan().maximumLagOnFailover() > dev.pghaadvisor.plan.FailoverLimits.LAG ? " If you keep one, set `maximum_lag_on_failover` to " + dev.pghaadvisor.plan.FailoverLimits.LAG + " to limit the loss. That can prevent a failover during a bulk write." : ""}
+`sh install.sh status` fails for the first three kinds.${cluster.plan().maximumLagOnFailover() > dev.pghaadvisor.plan.FailoverLimits.LAG ? " If you keep one, set `maximum_lag_on_failover` to " + dev.pghaadvisor.plan.FailoverLimits.LAG + " to limit the loss. That can prevent a failover during a bulk write." : ""}
 @else
 `status.yml` shows the first three kinds.${cluster.installs("pg-ha-strict.service") ? " A setting for a database or role also makes [`pg-ha-strict`](README.md#what-acts-by-itself) lower `maximum_lag_on_failover`, which can prevent a failover during a bulk write." : ""}
 @endif

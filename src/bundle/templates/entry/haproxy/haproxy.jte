@@ -177,6 +177,10 @@ listen postgresql_reports
 @endif
 listen postgresql_read
     bind *:${Ports.HAPROXY_READ}${transparent}
+    @if(Haproxy.prefersStreaming(host.plan()))
+    # The replicas' total. Each replica is listed twice, and its own limit applies to each list, so further
+    # connections must wait here until a session ends.
+    @endif
     maxconn ${sessions.reading()}
     balance leastconn
     @if(Haproxy.prefersStreaming(host.plan()))

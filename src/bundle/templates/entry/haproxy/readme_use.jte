@@ -19,6 +19,10 @@ The host list helps if an HAProxy host fails. The list doesn't help if an HAProx
 @else
 - A replica that has stopped streaming keeps getting sessions until it exceeds that limit.${cluster.platform().hasQuorumCommit() ? " If you read from replicas, set `read-scaling: now` in `answers.yaml`, which makes HAProxy prefer those that stream." : ""}
 @endif
+- **Without a leader, no limit applies.** The replicas keep serving the data that they have, however old it gets. That can include a former leader's rows that the failover discards.
+@if(Haproxy.prefersStreaming(cluster.plan()))
+- Once the replicas' sessions add up to their total limit, new connections wait until one ends, or until their `connect_timeout`.
+@endif
 - Existing sessions stay open. Have connection pools recycle their connections every few minutes. To see the replication delay under write load, run `SELECT now() - pg_last_xact_replay_timestamp()`.
 - Queries can delay replay by up to `max_standby_streaming_delay` = ${cluster.plan().postgres().value("max_standby_streaming_delay")} in total. PostgreSQL then cancels conflicting queries (SQLSTATE 40001), even ones that just started. Sessions with an open transaction might be terminated. Reconnect and retry the transaction.
 - If etcd is unreachable, replicas can't measure their lag. Once etcd has been unreachable for `ttl` seconds, lagging replicas accept new sessions again.

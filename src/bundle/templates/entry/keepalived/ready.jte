@@ -4,7 +4,7 @@
 set -eu
 export LC_ALL=C
 refuse() { echo "Keepalived on ${host.name()} $1"; exit 1; }
-
+@template.entry.keepalived.has_socket()
 pid=$(systemctl show -p MainPID --value keepalived.service)
 # While Keepalived is starting, the signal below would kill it.
 if [ "$pid" = 0 ] || ! systemctl is-active --quiet keepalived.service; then
@@ -25,6 +25,7 @@ until grep -qs '< Interfaces >' "$state"; do
 	sleep 0.1
 done
 
+has_vrrp_socket || refuse "has lost its network interface, and can't take the VIP. $restart"
 ! grep -Eq '^ +State = (MASTER|BACKUP)$' "$state" || exit 0
 # Each failing script counts as one fault. Any further fault would remain after the scripts have recovered.
 failing=$(grep -c '^ *Status = BAD$' "$state") || :

@@ -103,6 +103,8 @@ if [ -n "$missing" ]; then
 	trap - EXIT HUP INT TERM
 	changed=yes
 fi
+# Keeps apt upgrade from replacing the cluster's programs.
+@template.system.packages.hold(platform = host.view().platform())${""}
 @for(String user : host.users())
 id -u ${user} >/dev/null || die "the packages did not create the user ${user}"
 @endfor

@@ -10,6 +10,13 @@
 # You can repeat the first two, also after an interruption. They never restart an installed host's services.
 # Each command that reads the copied folder deletes the passwords and keys in it once it has succeeded.
 #
+# OPERATIONS.md has the steps around these commands.
+#   sh install.sh hold                       keeps ordinary updates from replacing the cluster's programs
+@if(!cluster.single())
+#   sh install.sh switchover [MEMBER]        run on the leader: hands over to that replica, or to one that can take over
+#   sh install.sh rebuild                    deletes this replica's data, so that Patroni clones it again
+@endif
+#
 # The advisor prints these commands for a change to a running cluster. You can repeat them too.
 #   sh install.sh check FILE...              checks the new and the installed files, and that this member leads or streams
 #   sh install.sh recheck FILE...            only checks the files, because a failed change can have stopped this member
@@ -129,6 +136,21 @@ install_packages() {
 ${cluster.byHost("installer/script/packages")}
 }
 
+# An ordinary update would restart the programs on all hosts at about the same time.
+hold_packages() {
+@if(el)
+	dnf install -y python3-dnf-plugin-versionlock
+	held=$(rpm -qa --qf '%{NAME}\n' | grep -Ex '${cluster.platform().heldPackages()}')
+	# A lock names one version, so an update needs a new one.
+	echo "$held" | xargs dnf -q versionlock delete
+	echo "$held" | xargs dnf -q versionlock add
+	# Without this file, an update of Patroni's RPM restarts Patroni (pgdg-rpms, patroni.spec).
+	! runs_here patroni || touch /etc/patroni/no-restart-on-upgrade
+@else
+	@template.system.packages.hold(platform = cluster.platform())${""}
+@endif
+}
+
 create_folders() {
 ${cluster.byHost("installer/script/folders")}
 }
@@ -213,6 +235,11 @@ finish() {
 ${cluster.byHost("installer/script/finish")}
 }
 
+@if(!cluster.single())
+### Move the leader, or rebuild a replica
+
+@template.installer.script.leadership(cluster = cluster)
+@endif
 ### Change a running cluster
 
 @template.installer.script.change(cluster = cluster)
@@ -223,6 +250,7 @@ ${cluster.byHost("installer/script/finish")}
 
 case $* in
 "" | finish | status | files | check | "check "* | "apply "* | "set {"* | "restart replica" | "restart leader "* | list | certificates | export) ;;
+hold${cluster.single() ? "" : " | switchover | \"switchover \"* | rebuild"}) ;;
 recheck | "recheck "* | wait | "restart replica early"${cluster.existingEtcd() ? "" : " | \"etcdctl \"*"}) ;;
 *) fail "usage: sh install.sh [finish | status | files]. The top of the script lists the commands for a change" ;;
 esac
@@ -252,6 +280,7 @@ case $verb in
 		install_packages
 		create_folders
 		each_file copy
+		hold_packages
 		each_file validate
 		[ -z "$refused" ] || fail "no service was started"
 		set_up_system
@@ -271,6 +300,11 @@ finish)
 	echo "$host is ready."
 	;;
 status) status ;;
+hold) hold_packages ;;
+@if(!cluster.single())
+switchover) switch_over "$@" ;;
+rebuild) rebuild ;;
+@endif
 files)
 	each_file require
 	create_folders

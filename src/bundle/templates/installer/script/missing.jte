@@ -11,7 +11,7 @@ The timeouts, health checks, TLS and replication are the same${cluster.addOns().
 | a timer that keeps etcd's leader off PostgreSQL's leader | A failover takes several seconds longer if both leaders fail together. |
 @endif
 @if(!cluster.single())
-| a timer that repairs a diverged replica | If a replica doesn't stream after a failover, restart Patroni there. |
+| a timer that repairs a diverged replica | If a replica doesn't stream after a failover, restart Patroni there. If it blocks an election, run the command that `sh install.sh status` prints. |
 @endif
 @if(cluster.plan().synchronous().strict() && cluster.plan().patroni().primaryStartTimeout() == 0)
 | a service that restarts a crashed leader in place while only one replica streams | After such a crash, commits wait until the old leader is rewound. A `primary_start_timeout` of 60 during maintenance avoids that, unless a busy session outlives the crash. |

@@ -15,7 +15,7 @@ This guide is for the cluster that you installed with the [README](README.md). R
 
 Run `sh install.sh status` on a database host, in the folder that you copied to. It lists the members, prints a line for each problem, and exits with 1 if there is one, so your monitoring can call it too.
 
-It checks that there is a leader${cluster.single() ? "" : " from which every replica streams"}${cluster.addOns().backedUp() ? ", that the last backup is recent and clean, and that the WAL archive has no gap since then" : ""}. It only sees the services and the firewall rules of its own host, so have your monitoring run it on every host.
+It checks that there is a leader${cluster.single() ? "" : " from which every replica streams"}, that no member has known damage${dev.pghaadvisor.plan.FailoverLimits.commitsWait(cluster.plan()) ? ", that commits wait for a replica" : ""}${cluster.addOns().backedUp() ? ", that the last backup is recent and clean, and that the WAL archive has no gap since then" : ""}. It only sees the services and the firewall rules of its own host, so have your monitoring run it on every host.
 
 ## Break it and watch
 
@@ -31,21 +31,38 @@ while sleep 1; do date +%T; @template.installer.script.psql(cluster = cluster)${
 Cut the server's power, and turn it on again. **There is no automatic failover,** so writes only resume once it has booted.
 @else
 !{var forecast = cluster.forecast(Scenario.LEADER_POWEROFF);}
-First move the leader on purpose. For HOST, enter a ${cluster.plan().synchronous().on() && !cluster.plan().synchronous().quorum() ? "`Sync Standby`" : "streaming replica"} from `${patronictl} list`${cluster.addOns().backedUp() ? " that has no [damaged pages](RESTORE.md#damaged-pages)" : ""}. Writes pause for a few seconds, and the command shows the new leader.
-
-**A switchover empties every unlogged table,** because replicas don't have their rows. To find those tables, run `SELECT oid::regclass FROM pg_class WHERE relkind = 'r' AND relpersistence = 'u'` in each database. To keep a table's rows, first run `ALTER TABLE NAME SET LOGGED`, which locks and rewrites it.
-
-On ${cluster.firstDatabase()}:
-
-```sh
-@template.installer.script.switchover(cluster = cluster)${""}
-```
-
-Wait a minute, and then cut that leader's power in your hypervisor or at the plug. A shutdown would be too gentle. Another host should accept writes after about ${Math.round(forecast.expected())} s${cluster.plan().balancer() != null ? ", plus the time that your load balancer's probes take" : ""}. Turn the host on again, and it rejoins as a replica by itself.
+First [switch over](#switch-over), to see a planned change of leader. Wait a minute, and then cut the new leader's power in your hypervisor or at the plug. A shutdown would be too gentle. Another host should accept writes after about ${Math.round(forecast.expected())} s${cluster.plan().balancer() != null ? ", plus the time that your load balancer's probes take" : ""}. Turn the host on again, and it rejoins as a replica by itself.
 @endif
 ${""}
 
 @if(!cluster.single())
+## Switch over
+
+This makes a replica the leader. All connections to the leader drop, and writes pause for a few seconds. To choose the replica, add its name to the command.
+
+On the leader:
+
+```sh
+sh install.sh switchover
+```
+
+The command refuses unless the cluster is healthy, and the ${cluster.plan().synchronous().on() ? "replica confirms commits and" : "replica"} has caught up. A replica with known [damaged pages](${cluster.addOns().backedUp() ? "RESTORE.md" : ""}#damaged-pages) only takes over if the leader is damaged too, and no clean one can.
+
+**A switchover empties every unlogged table,** because replicas don't have their rows. The command therefore stops first, and names those that have rows. To keep the rows, run `ALTER TABLE NAME SET LOGGED`, which locks and rewrites the table. To go on without them, add `empty-unlogged` to the command.
+
+## Reboot a host
+
+Work on one host at a time.${cluster.direct() ? "" : " If the host runs HAProxy, the sessions that pass through it drop."}${cluster.plan().synchronous().strict() ? " If no other replica can confirm commits, they wait until the host is back." : ""}
+
+1. Run `sh install.sh status` on a database host, and only continue if the cluster is healthy. Otherwise, the reboot could stop the cluster or interrupt a rewind.
+2. If the host is the leader, [switch over](#switch-over). Otherwise, its shutdown can take longer than the ttl of ${cluster.plan().patroni().ttl()} s, and another member takes over as if the host had failed.
+3. Reboot the host.
+4. Run `sh install.sh status` there until it reports no problem.
+
+## A replica stays in `starting`
+
+On an idle cluster, a former leader can wait after its rewind for a WAL record that the new leader hasn't written yet. Run `CHECKPOINT` on the leader, as `sh install.sh status` prints it, and the replica opens within seconds. Otherwise, `journalctl -u patroni` there shows whether it is still replaying WAL.
+
 ## There is no leader
 
 `sh install.sh status` says so, and `journalctl -u patroni` on each replica has the reason. If etcd doesn't answer, start it on most of its hosts, because Patroni promotes nobody without it. The message `not the healthiest node` means that this replica might lack commits that a missing member has.
@@ -78,6 +95,18 @@ Once the replicas stream again and have caught up, return to strict mode:
 @template.cluster.patroni.weak_commits(cluster = cluster)
 
 @endif
+@if(!cluster.addOns().backedUp())
+@template.cluster.patroni.damaged_pages(cluster = cluster, heading = "##")
+
+@endif
+## Update the cluster's programs
+
+${el ? "`dnf upgrade` skips the packages in `dnf versionlock list`" : "`apt upgrade` skips the packages in `apt-mark showhold`"}, because it would restart them on all hosts at about the same time.${el ? " **That isn't proven on RHEL,** because we have only run it with a stand-in for dnf." : ""} ${cluster.single() ? "To update one of them, run:" : "Update one host at a time, and [switch over](#switch-over) before you update the leader's host:"}
+
+    ${el ? "dnf --disableplugin=versionlock upgrade PACKAGE" : "apt-get update && apt-get install --only-upgrade --allow-change-held-packages PACKAGE"} && sh install.sh hold
+
+Then reboot the host, or restart the updated service. For PostgreSQL and Patroni, that is `systemctl restart patroni`. Do the same after an update of OpenSSL or another library. After you install an extension's package, run `sh install.sh hold` too.
+
 @template.guides.automatic(cluster = cluster)
 @if(!el)
 @template.installer.script.missing(cluster = cluster)
@@ -97,7 +126,6 @@ Once the replicas stream again and have caught up, return to strict mode:
 @for(String role : new dev.pghaadvisor.component.cluster.DatabaseRoles(cluster.plan().inventory()).creators())
 - Run `ALTER ROLE "${role}" CREATEDB` on the leader.
 @endfor
-- ${el ? "Exclude the cluster's packages from `dnf-automatic`. **Updating Patroni's RPM restarts Patroni,** also on the leader." : "Install the updates for the packages in `apt-mark showhold` yourself. Restart their services after an update of OpenSSL or another library."}${cluster.single() ? "" : " Update one host at a time, and [switch over](#break-it-and-watch) before you update the leader's host."}
 @if(cluster.tls() || cluster.addOns().backupHost())
 - [Renew the certificates](SECRETS.md#renew-the-certificates) before they expire.
 @endif

@@ -7,7 +7,6 @@ systemctl mask postgresql-${platform.postgresql()}.service
 @endif
 @else
 !{var started = host.view().roles().stream().filter((role) -> role.matches("etcd|haproxy|pgbouncer")).toList();}
-!{var held = host.packages().stream().filter((name) -> name.matches("patroni|postgresql-[0-9].*|timescaledb-.*|etcd-server|haproxy|keepalived|pgbouncer|pgbackrest")).toList();}
 export DEBIAN_FRONTEND=noninteractive
 @if(host.postgresql())
 # Patroni creates and starts the database.
@@ -18,8 +17,6 @@ systemctl mask postgresql@.service
 # Completes an interrupted run, which might have held older packages.
 dpkg --configure -a || true
 apt_install --fix-broken --allow-change-held-packages ${String.join(" ", host.packages())}
-# Automatic updates would restart all hosts at about the same time.
-apt-mark hold ${String.join(" ", held)}
 @if(!started.isEmpty() || host.packages().contains("pgbackrest"))
 # The packages start these services with their default settings.
 systemctl disable --now ${(String.join(" ", started) + (host.packages().contains("pgbackrest") ? " pgbackrest" : "")).strip()}

@@ -51,5 +51,5 @@ apt-get install -y ca-certificates postgresql-common
 ```
 @endif
 @if(platform.pgdg())
-${"\n"}Use Patroni 4.1.3 or later. Earlier versions can mistake an etcd election for a lost leader lock.${platform.distribution().system().equals("ubuntu") ? " etcd and python3-etcd are in Ubuntu's `universe` component." : ""}${release.equals("24.04") ? " The etcd project stopped supporting its etcd 3.4 in June 2026." : ""}
+${"\n"}Use Patroni 4.1.6 or later, such as 5.0. Earlier versions can stay without a leader after two failures in a row, and those before 4.1.3 can mistake an etcd election for a lost leader lock.${platform.distribution().system().equals("ubuntu") ? " etcd and python3-etcd are in Ubuntu's `universe` component." : ""}${release.equals("24.04") ? " The etcd project stopped supporting its etcd 3.4 in June 2026." : ""}
 @endif

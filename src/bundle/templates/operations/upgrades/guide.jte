@@ -36,7 +36,7 @@ Without Ansible, follow [the manual steps](OPERATIONS.md#upgrade-packages-by-han
 
 ## Extensions
 
-`update.yml` and unattended upgrades skip extension packages. **Don't update them with apt yourself.** A TimescaleDB update removes the library that your databases use, and rows inserted afterwards can disappear from queries. Read the extension's release notes, then run:
+`update.yml` and unattended upgrades skip extension packages. So does `apt upgrade`, once `site.yml` or `update.yml` has held them. **Don't update them with apt yourself.** A TimescaleDB update removes the library that your databases use, and rows inserted afterwards can disappear from queries. Read the extension's release notes, then run:
 
     ansible-playbook update.yml -e extensions=yes
 

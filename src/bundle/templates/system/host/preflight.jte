@@ -1,23 +1,15 @@
 @import dev.pghaadvisor.component.system.Packages
 @import dev.pghaadvisor.bundle.Cluster
 @param dev.pghaadvisor.bundle.HostFiles host
-!{var moving = host.view().platform().pgdg() || host.view().platform().distribution().testing();}
 # The files were written for these versions. In other versions, the same setting might mean something
 # else.
 versions="${host.testedVersions()}"
 @if(!host.newerVersions().isEmpty())
-# These versions are also accepted, as are later releases${moving ? "" : " of the same series"}.
+# These versions are also accepted, as are later releases.
 newer="${host.newerVersions()}"
 newer_fits() {
 	for fit in $newer; do
-		@if(moving)
 		[ "@raw${fit%%=*}@endraw" != "$1" ] || ! dpkg --compare-versions "$2" ge "@raw${fit#*=}@endraw" || return 0
-		@else
-		@raw
-		least=${fit#*=}
-		[ "${fit%%=*}" != "$1" ] || ! dpkg --compare-versions "$2" ge "$least" || [ "${2#"${least%.*}".}" = "$2" ] || return 0
-		@endraw
-		@endif
 	done
 	return 1
 }

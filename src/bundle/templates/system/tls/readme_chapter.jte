@@ -11,7 +11,7 @@ Certificates are valid for as long as the CAs that sign them: ten years from the
 
 Apple's TLS library rejects certificates that are valid for more than 825 days. If clients use that library, supply your own CA.
 
-**Certificates signed by your own CA** expire after 13 months, and then the cluster stops working. Run `ansible-playbook renew.yml` once a year. The playbook renews certificates one host at a time, without closing sessions. If a host is down:
+**Certificates signed by your own CA** expire after 13 months, and then the cluster stops working. Run `ansible-playbook renew.yml` once a year. The playbook renews certificates one host at a time, and restarts etcd but not PostgreSQL. If a host is down:
 
 1. `sh prepare.sh --renew`
 2. `ansible-playbook --tags files --limit '!HOST' site.yml`

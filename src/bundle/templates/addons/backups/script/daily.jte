@@ -35,6 +35,17 @@ newest() { repository info | sed -nE 's/^ *(full|diff|incr) backup: //p' | tail 
 latest_end() { repository info --output=json | grep -oE '"stop":[0-9]+' | cut -d: -f2 | sort -n | tail -n 1; }
 back_up() { repository --type="$1" backup; }
 
+# Since 2.60, pgBackRest expires nothing while the oldest backup that it would keep is damaged (expire.c).
+expire_old_backups() {
+	if said=$(patiently repository expire 2>&1); then
+		[ -z "$said" ] || echo "$said" >&2
+		return
+	fi
+	label=$(echo "$said" | sed -n 's/.*oldest retained backup \([^ ]*\) contains invalid page checksum.*/\1/p' | tail -n 1)
+	[ -n "$label" ] || fail "$said"
+	echo "No backup expires yet, because the oldest one left would be the damaged $label." >&2
+}
+
 # Half a page hides the result for its whole file, so such a backup isn't known to be clean either.
 require_clean_backup() {
 	label=$(newest)
@@ -70,7 +81,7 @@ missing=''
 [ -z "$missing" ] ||
 	echo "The WAL archive has a gap at $missing. Backup $(newest) has closed it, but the time between them can't be restored." >&2
 require_clean_backup
-patiently repository expire
+expire_old_backups
 [ "$(latest_end)" -le $(($(date +%s) + 3600)) ] ||
 	fail "A backup is dated in the future. Check every host's clock, and see 'A backup is dated in the future' in RESTORE.md."
 [ -z "$missing" ] || [ "${1:-}" = close-gap ] || fail "See 'Gaps' in RESTORE.md."@endraw

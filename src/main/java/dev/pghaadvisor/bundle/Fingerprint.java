@@ -32,6 +32,12 @@ public final class Fingerprint {
 		.compile("\\s*([#;].*|Description=.*|- no-(verify-checksums|slot)"
 				+ "|temp_file_limit:.*|(log_\\w+|\\w*work_mem|\\w+_cost|effective_cache_size|default_statistics_target|jit|max_parallel_\\w+):.*)?");
 
+	/**
+	 * The lines that say how etcd stops. They replace its own handover, and no failover
+	 * waits for them.
+	 */
+	private static final Pattern STOPS_ETCD = Pattern.compile("(ExecStop|KillSignal|SuccessExitStatus)=.*");
+
 	/** No recording lasts a day, so all of HAProxy's longer timeouts are equivalent. */
 	private static final Pattern IDLE_DAYS = Pattern.compile("(timeout (?:client|server)) [1-9][0-9]*d$");
 
@@ -66,6 +72,7 @@ public final class Fingerprint {
 		Stream<String> lines = file.text()
 			.lines()
 			.filter((line) -> !WITHOUT_EFFECT.matcher(line).matches())
+			.filter((line) -> !(file.path().contains("/etcd.service.d/") && STOPS_ETCD.matcher(line).matches()))
 			.map((line) -> IDLE_DAYS.matcher(line).replaceFirst("$1 24h"));
 		return !file.path().endsWith("/patroni/config.yml") ? lines
 				: SECTION.splitAsStream(lines.collect(Collectors.joining("\n")))

@@ -26,6 +26,7 @@ final class PlayValues {
 		Map<String, Object> values = new LinkedHashMap<>();
 		values.put("platform_title", platform.title());
 		values.put("adds_pgdg", platform.source() == Platform.Source.PGDG);
+		values.put("hold_command", Templates.render("system/packages/hold", Map.of("platform", platform)).strip());
 		values.put("ansible",
 				ordered("oldest", platform.oldestAnsible(cluster.tls()), "preferred", platform.supportedAnsible()));
 		values.put("database", cluster.database());

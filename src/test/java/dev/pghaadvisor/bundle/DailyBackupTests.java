@@ -113,7 +113,8 @@ class DailyBackupTests {
 					.file("hosts/pg1/usr/local/sbin/pg-ha-daily-backup")
 					.text()
 					.replaceFirst("(?m)^data=.*", "data=.")
-					.replaceFirst("/usr/\\S*/psql", "psql"));
+					.replaceAll("/usr/\\S*/(psql|pg_isready)", "$1"));
+		host.add("pg_isready", "#!/bin/sh");
 		host.add("psql", "#!/bin/sh\ncase $* in *BASE_BACKUP*) echo '%s' >&2; exit %d ;; *) cat */pg_ha_damaged ;; esac"
 			.formatted(Objects.toString(said, ""), status));
 		host.add("date", "#!/bin/sh\necho 7");
@@ -121,6 +122,48 @@ class DailyBackupTests {
 		Files.writeString(record, "earlier");
 		assertThat(host.passes("daily")).isEqualTo(passes);
 		assertThat(record).hasContent(Objects.toString(recorded, ""));
+	}
+
+	@ParameterizedTest
+	@CsvSource(
+			textBlock = """
+					oldest retained backup 20270101-020000F contains invalid page checksum(s), true,  the damaged 20270101-020000F
+					unable to remove path,                                                     false, unable to remove path
+					""")
+	void expiryOnlyWaitsForADamagedBackupWithoutFailing(String error, boolean passes, String said) throws IOException {
+		StandIns host = new StandIns(this.folder);
+		String daily = Sample.DEFAULT_SCRIPT.bundle().file("hosts/backup1/usr/local/sbin/pg-ha-daily-backup").text();
+		host.add("daily", daily);
+		host.add("pgbackrest", PGBACKREST.formatted("none", "clean", 1000)
+			.replace("*expire)", "*expire) echo 'ERROR: [026]: %s' >&2; exit 104;".formatted(error)));
+		Files.writeString(this.folder.resolve("newest"), "clean");
+		assertThat(host.passes("daily 2>said")).isEqualTo(passes);
+		assertThat(this.folder.resolve("said")).content().contains(said);
+		assertThat(daily).doesNotContain("checksum-page-error ", "--no-checksum-page-error");
+	}
+
+	/** PostgreSQL refuses the first connections, or drops the first check. */
+	@ParameterizedTest
+	@CsvSource({ "3, 0, true", "0, 1, true", "999, 0, false" })
+	void aCheckThatCannotRunYetIsNoFailure(int refusals, int interruptions, boolean checked) throws IOException {
+		StandIns host = new StandIns(this.folder);
+		host.add("daily",
+				Sample.DEFAULT_SCRIPT.bundle()
+					.file("hosts/pg1/usr/local/sbin/pg-ha-daily-backup")
+					.text()
+					.replaceFirst("(?m)^data=.*", "data=.")
+					.replaceAll("/usr/\\S*/(psql|pg_isready)", "$1"));
+		host.add("sleep", "#!/bin/sh\necho >>waited");
+		host.add("pg_isready", "#!/bin/sh\n[ $(wc -l <waited) -ge %d ]".formatted(refusals));
+		host.add("psql", """
+				#!/bin/sh
+				pg_isready || exit 2
+				case $* in *BASE_BACKUP*) echo >>tries; [ $(wc -l <tries) -gt %d ] || exit 2 ;; esac
+				""".formatted(interruptions));
+		Files.createFile(this.folder.resolve("waited"));
+		Path record = Files.createDirectory(this.folder.resolve("pg_stat_tmp")).resolve("pg_ha_damaged");
+		assertThat(host.passes("daily")).isTrue();
+		assertThat(Files.exists(record)).isEqualTo(checked);
 	}
 
 }

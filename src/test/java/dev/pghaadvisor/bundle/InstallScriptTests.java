@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import dev.pghaadvisor.support.Command;
 import dev.pghaadvisor.support.Output;
@@ -37,8 +38,10 @@ class InstallScriptTests {
 	private static final String HEALTHY = """
 			rows=$'main\\tpg1\\th\\tLeader\\trunning\\nmain\\tpg2\\th\\tQuorum Standby\\tstreaming\\nmain\\tpg3\\th\\tQuorum Standby\\tstreaming'
 			said_by_leader='{"application_name": "pg2", "state": "streaming"}, {"application_name": "pg3", "state": "streaming"}'
+			said_by_leader+=', "state": "running", "synchronous_mode_strict": true'
 			ctl() { echo "$rows"; }; ask_member() { echo "$said_by_leader"; }; curl() { echo postgresql_write,BACKEND,0,UP,0; }
 			systemctl() { :; }; nft() { :; }; ask_etcd() { :; }; vip_is_up() { :; }; role() { :; }; backup_problems() { :; }
+			has_vrrp_socket() { :; }; query_here() { :; }; query_member() { :; }
 			state=.; touch copied
 			""";
 
@@ -88,6 +91,9 @@ class InstallScriptTests {
 			said_by_leader=${said_by_leader/streaming/catchup}   | pg2 doesn't stream from pg1
 			rows=${rows//Quorum Standby/Replica}                 | too few replicas confirm commits
 			said_by_leader+='"pause": true'                      | maintenance mode is on
+			rows=${rows/%streaming/starting}                     | psql -p 5432 -c CHECKPOINT
+			rows=${rows/Leader/Promoted}                         | pg1 has the leader lock, and is being promoted
+			has_vrrp_socket() { false; }                         | run systemctl restart keepalived
 			ctl() { false; }                                     | etcd doesn't answer
 			ask_etcd() { false; }                                | an etcd member doesn't answer
 			nft() { false; }                                     | ports on pg1 are open
@@ -100,6 +106,116 @@ class InstallScriptTests {
 		assertThat(status.text()).contains((problem != null) ? problem : "main is healthy");
 		assertThat(status.failed()).isEqualTo(problem != null);
 		assertThat(finish.text().contains("pg1 is ready")).isEqualTo(problem == null);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					query_member() { return 2; }; query_here() { return 2; }       | main is healthy
+					damage_of() { [ $1 != pg3 ] && return; echo damaged pages; }   | pg3 has damaged pages: see
+					query_member() { [ "$1 $(cat)" = "pg2 SHOW synchronous_commit" ] && echo local; } | wait on pg2, so a failover can lose
+					query_here() { grep -q pg_subscription && echo a subscription; } | a subscription, so a failover can lose
+					said_by_leader=${said_by_leader/true/false}                    | strict mode is off
+					""")
+	void onlyTheStatusFailsForDataAtRisk(String fault, String said) throws IOException {
+		Output status = run(Sample.DEFAULT_SCRIPT, HEALTHY + fault + "\n", "status");
+		assertThat(status.text()).contains(said);
+		assertThat(status.failed()).isEqualTo(!said.equals("main is healthy"));
+		assertThat(run(Sample.DEFAULT_SCRIPT, HEALTHY + fault + "\n", "finish").orThrow()).contains("pg1 is ready");
+	}
+
+	@Test
+	void bothZipsFindTheSameRolesAndDatabasesThatDoNotWait() throws IOException {
+		String program = Files.readString(Path.of("src/bundle/python/pg_ha/commits.py"));
+		int start = program.indexOf("FROM pg_db_role_setting");
+		assertThat(Sample.DEFAULT_SCRIPT.bundle().file("install.sh").text())
+			.contains(program.substring(start, program.indexOf("\"\"\"", start)));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "Replica, 4, true", "Replica, 5, false", "Leader, 4, false" })
+	void onlyAnOutdatedMemberWithoutALeaderIsToldToStepAside(String role, int timeline, boolean told)
+			throws IOException {
+		String host = HEALTHY + """
+				rows=$'main\\tpg1\\th\\t%s\\trunning\\t5\\nmain\\tpg2\\th\\tReplica\\trunning\\t%d'
+				ask_member() { false; }
+				""".formatted(role, timeline);
+		String said = run(Sample.DEFAULT_SCRIPT, host, "status").text();
+		assertThat(said).contains("no member leads").doesNotContain("On pg1");
+		assertThat(said.contains("On pg2, run: systemctl stop patroni; sleep ")).isEqualTo(told);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			:                                   |                | pg2 is the leader
+			:                                   | pg3            | pg3 is the leader
+			damaged=pg2                         |                | pg3 is the leader
+			damaged=pg1,pg2,pg3                 |                | pg2 is the leader
+			unlogged=cache                      | empty-unlogged | pg2 is the leader
+			unlogged=cache                      |                | would empty these unlogged tables: cache
+			filled_unlogged_tables() { false; } |                | the search for unlogged tables failed
+			damaged=pg2                         | pg2            | pg2 has damaged pages. Choose from: pg3
+			damaged=pg2,pg3                     |                | every replica that could take over has damaged pages
+			rows=${rows/Quorum Standby/Replica} | pg2            | pg2 isn't a synchronous replica
+			:                                   | pg9            | pg9 isn't a synchronous replica
+			rows=${rows/%streaming/stopped}     |                | pg3 doesn't stream
+			role() { echo replica; }            |                | Run this on the leader
+			""")
+	void aSwitchoverLosesNoData(String state, String argument, String said) throws IOException {
+		String host = HEALTHY
+				+ """
+						role() { echo leader; }; damaged='' unlogged=''
+						damage_of() { case $damaged in *$1*) echo damaged pages ;; esac; }; filled_unlogged_tables() { echo "$unlogged"; }
+						ctl() { case $1 in list) echo "$rows" ;; *) echo "$4 is the leader" >switched ;; esac; }
+						"""
+				+ state + "\n";
+		Output output = run(Sample.DEFAULT_SCRIPT, host, ("switchover " + Objects.toString(argument, "")).split(" "));
+		assertThat(output.text()).contains(said);
+		assertThat(output.failed()).isEqualTo(!said.endsWith("is the leader"));
+		if (output.failed()) {
+			assertThat(this.folder.resolve("switched")).doesNotExist();
+		}
+		else {
+			assertThat(this.folder.resolve("switched")).hasContent(said);
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			:                                                             | stop rm start
+			role() { echo leader; }                                       |
+			ask_member() { false; }                                       |
+			said_by_leader+='"pause": true'                               |
+			ask_member() { [ ! -s steps ] && echo "$said_by_leader"; }    | stop start
+			""")
+	void aRebuildOnlyDeletesDataWhileAnotherMemberLeads(String state, String steps) throws IOException {
+		String host = HEALTHY + ": >steps; systemctl() { printf '%s ' $1 >>steps; }; rm() { printf 'rm ' >>steps; }\n";
+		Output output = run(Sample.DEFAULT_SCRIPT, host + state + "\n", "rebuild");
+		assertThat(Files.readString(this.folder.resolve("steps")).strip()).isEqualTo(Objects.toString(steps, ""));
+		assertThat(output.failed()).isEqualTo(!"stop rm start".equals(steps));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2, 4.0.7-3, true", "0, 4.0.7-3, false", "2, 5.0.0-1, false" })
+	@Requires(Requirement.HOST_SHELL)
+	void strictOvercommitIsRefusedIfItCanHangPatroni(int mode, String version, boolean refused) throws IOException {
+		String host = """
+				sysctl() { echo %d; }; apt-cache() { printf '  Installed: (none)\\n  Candidate: %s\\n'; }
+				dpkg() { [ "${2%%%%-*}" = 4.0.7 ]; }; check_clock() { :; }; curl() { :; }; state=none; folder=.
+				set +e; find_host; check_host; exit
+				""".formatted(mode, version);
+		assertThat(run(Sample.DEFAULT_SCRIPT, host).text().contains("vm.overcommit_memory is 2")).isEqualTo(refused);
+	}
+
+	@Test
+	void onRhelTheClustersPackagesAreLockedAndPatroniIsNotRestartedByItsUpdate() throws IOException {
+		String host = """
+				rpm() { printf '%s\\n' bash patroni patroni-etcd postgresql17-libs pg_cron_17 etcd haproxy openssl-libs; }
+				dnf() { :; }; xargs() { echo "$*" $(cat); }; touch() { echo "$*"; }
+				""";
+		assertThat(run(Sample.RHEL, host, "hold").orThrow()).contains(
+				"versionlock add patroni patroni-etcd postgresql17-libs pg_cron_17 etcd haproxy\n",
+				"/etc/patroni/no-restart-on-upgrade");
 	}
 
 	@ParameterizedTest

@@ -108,7 +108,7 @@ class SmallZipTests {
 		String guide = WRITER.bundle(small(consult("watchdog", "softdog"))).file("OPERATIONS.md").text();
 		assertThat(Pattern.compile("[^`\\n]*patronictl[^`\\n]* (pause|resume|switchover|restart|reinit)")
 			.matcher(guide)
-			.results()).hasSize(2).allMatch((command) -> command.group().contains(". /etc/patroni_env.conf"));
+			.results()).hasSize(1).allMatch((command) -> command.group().contains(". /etc/patroni_env.conf"));
 	}
 
 	@ParameterizedTest
@@ -189,7 +189,7 @@ class SmallZipTests {
 				"extras.includepkgs=etcd", "--set-enabled pgdg-rhel10-extras", "dnf install -y firewalld",
 				"enable --now firewalld", "firewall-cmd");
 		assertThat(bundle.file("README.md").text()).contains("--enable codeready-builder-for-rhel-10-");
-		assertThat(bundle.file("OPERATIONS.md").text()).contains("Updating Patroni's RPM restarts Patroni");
+		assertThat(bundle.file("OPERATIONS.md").text()).contains("dnf versionlock list", "isn't proven on RHEL");
 		assertThat(bundle.file("hosts/pg1/etc/haproxy/haproxy.cfg").text()).contains("stats socket /run/haproxy.sock ");
 		assertThat(WRITER.bundle(ADVISOR.consult(Map.of("platform", "rhel-9", "packages", "mirror"), Map.of()))
 			.file("README.md")

@@ -30,9 +30,9 @@ class KeepalivedStartIT {
 
 	/** Each order gets its own namespaces, so that all of them can run at once. */
 	private static final String ALL_ORDERS = """
-			for order in staggered late-address late-link late-network; do
+			for order in staggered late-address late-link late-network recreated; do
 				cp -r /root/files /root/$order
-				unshare --net --mount --pid --fork sh -ec "mount -t tmpfs tmpfs /run; cp -a /etc/keepalived /run/etc
+				unshare --net --mount-proc --pid --fork sh -ec "mount -t tmpfs -o size=16m tmpfs /run; cp -a /etc/keepalived /run/etc
 					mount --bind /run/etc /etc/keepalived; cd /root/$order; sh keepalived_start.sh $order $1" >/root/$order.said 2>&1 &
 			done
 			wait
@@ -52,10 +52,12 @@ class KeepalivedStartIT {
 					Files.writeString(folder.resolve(Path.of(file).getFileName()),
 							bundle.file("hosts/pg1/etc/" + file).text());
 				}
+				Files.writeString(folder.resolve("pg-ha-vip-ready"),
+						bundle.file("hosts/pg1/usr/local/sbin/pg-ha-vip-ready").text());
 				Files.write(folder.resolve("keepalived_start.sh"), Deployment.script("keepalived_start.sh"));
 				SelfSigned.in(host);
 				assertThat(host.script(ALL_ORDERS, TlsFiles.HOST).within(120).run().orThrow()).as(persona.shape())
-					.isEqualTo("takes the VIP\n".repeat(4));
+					.isEqualTo("takes the VIP\n".repeat(5));
 			}
 		}
 	}

@@ -211,7 +211,7 @@ class PreflightIT {
 	 * The earliest Patroni versions that keep the leader lock during an etcd election.
 	 */
 	@ParameterizedTest
-	@ValueSource(strings = { "4.0.9-1", "4.1.3-1.pgdg13+1", "4.1.10-1" })
+	@ValueSource(strings = { "4.0.9-1", "4.1.3-1.pgdg13+1", "4.1.10-1", "5.0.0-1.pgdg13+1" })
 	void fixedVersionsOfPatroniAreAccepted(String version) {
 		host.script("cp /var/lib/dpkg/status /root/status; sed -i '/^Package: patroni$/,/^$/s/^Version: .*/Version: "
 				+ version + "/' /var/lib/dpkg/status")

@@ -48,6 +48,9 @@ public record PlatformProof(Platform platform, boolean proven, List<String> test
 			.toList();
 		Map<String, String> versions = new TreeMap<>();
 		platform.testedVersions().forEach((name, version) -> versions.put(name.replaceFirst("-.*", ""), version));
+		if (platform.pgdg()) {
+			versions.put("patroni", Platform.LATEST_PATRONI);
+		}
 		return new PlatformProof(platform, isProven(platform, measurements),
 				programs(versions).filter(ran::contains).toList(),
 				programs(versions).filter((program) -> !ran.contains(program)).toList());

@@ -43,6 +43,9 @@ public record Platform(Distribution distribution, int postgresql, Source source,
 	 */
 	private static final String FIXED_PATRONI = "4.1.3";
 
+	/** The version that a new host gets from PGDG. */
+	public static final String LATEST_PATRONI = "5.0";
+
 	/** The oldest versions accepted from PGDG, which always ships the latest ones. */
 	private static final Map<String, String> FROM_PGDG = Map.of("patroni", FIXED_PATRONI, "pgbouncer", "1.24",
 			"pgbackrest", "2.55");
@@ -197,7 +200,7 @@ public record Platform(Distribution distribution, int postgresql, Source source,
 		if (pgdg() || this.distribution.testing()) {
 			return oldestFromPgdg();
 		}
-		return has("patroni", "4.0") ? Map.of("patroni", FIXED_PATRONI) : Map.of();
+		return Map.of("patroni", FIXED_PATRONI);
 	}
 
 	/** pgBackRest 2.59 only knows the WAL format of PostgreSQL 19's betas. */
@@ -212,6 +215,25 @@ public record Platform(Distribution distribution, int postgresql, Source source,
 	/** Returns whether a package is at the given version or later. */
 	public boolean has(String name, String version) {
 		return Version.parse(testedVersions().getOrDefault(name, "0")).compareTo(Version.parse(version)) >= 0;
+	}
+
+	/**
+	 * Returns whether Patroni takes the error of a stopping etcd member for a lost lock.
+	 * 4.0.8 and 4.1.1 fix that (patroni/patroni#3562).
+	 */
+	public boolean misreadsStoppingEtcd() {
+		return etcdApi() == EtcdApi.V3 && !has("patroni", "4.0.8");
+	}
+
+	/**
+	 * An extended regular expression for the packages that an ordinary update must leave
+	 * alone: the cluster's programs, and PostgreSQL's extensions.
+	 */
+	public String heldPackages() {
+		String everywhere = "timescaledb.*|haproxy|keepalived|pgbouncer|pgbackrest";
+		return enterpriseLinux()
+				? "patroni(-etcd)?|postgresql%1$d(-.*)?|.*_%1$d(-.*)?|etcd|%2$s".formatted(this.postgresql, everywhere)
+				: "patroni|postgresql-[0-9].*|etcd-server|" + everywhere;
 	}
 
 	/** Patroni 4.0 added {@code synchronous_mode: quorum}. */

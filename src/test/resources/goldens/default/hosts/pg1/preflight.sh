@@ -325,12 +325,11 @@ check_secrets "${5:-$(describe_secrets "$(dirname "$0")")}"
 # The files were written for these versions. In other versions, the same setting might mean something
 # else.
 versions="etcd-server=3.5 patroni=4.0 postgresql-17=17 pgbackrest=2.55 haproxy=3.0 keepalived=2.3"
-# These versions are also accepted, as are later releases of the same series.
+# These versions are also accepted, as are later releases.
 newer="patroni=4.1.3"
 newer_fits() {
 	for fit in $newer; do
-		least=${fit#*=}
-		[ "${fit%%=*}" != "$1" ] || ! dpkg --compare-versions "$2" ge "$least" || [ "${2#"${least%.*}".}" = "$2" ] || return 0
+		[ "${fit%%=*}" != "$1" ] || ! dpkg --compare-versions "$2" ge "${fit#*=}" || return 0
 	done
 	return 1
 }

@@ -1,0 +1,5 @@
+cd ~
+rm -r first
+unzip -q resources/releases/bundle-unheld.zip -d first
+cd first/*/
+deploy

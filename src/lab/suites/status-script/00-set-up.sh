@@ -1,0 +1,2 @@
+install_release bundle-unheld-script.zip
+create_orders

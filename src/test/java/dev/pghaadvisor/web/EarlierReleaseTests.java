@@ -61,6 +61,17 @@ class EarlierReleaseTests {
 	}
 
 	@Test
+	void aClusterWithPoolingKeepsItsConnectionsAndGetsNoSecondSite() throws IOException {
+		Map<String, Object> request = new Yaml().load(Files.readString(FILE)
+			.replace("routing: none", "routing: pooling")
+			.replace("under-100", "100-500")
+			.replace("sites: one", "sites: two"));
+		assertThat(config(ask("/api/v1/bundle.zip", request).getResponse().getContentAsByteArray()))
+			.containsPattern("max_connections: \"?500")
+			.doesNotContain("may-promote");
+	}
+
+	@Test
 	void omittedAnswersUseCurrentDefaults() throws IOException {
 		Map<String, Object> request = file();
 		request.remove("rulesVersion");

@@ -12,7 +12,8 @@ start_writer
 says 'is the leader' run_on "$first" switchover
 stop_writer 'install.sh switchover'
 within 240 whole
-refused "$first has damaged pages. Choose" run_on "$(leader)" switchover "$first"
+# The new leader can leave the former one out of the quorum for a loop.
+within 60 refused "$first has damaged pages. Choose" run_on "$(leader)" switchover "$first"
 
 lab power-off "$first"
 lab power-on "$first"

@@ -23,6 +23,8 @@ ${"\n" + text((opening + " " + view.advised()).strip())}
 ${"\n" + text(offers.text(other).strip())}
 @endif
 ${"\n\n" + String.join("\n", brief.drawing().lines()).indent(4).replace("    \n", "\n")}
+
+${"\n" + text(brief.caption()) + "\n"}
 @if(brief.examples())
 
 ${say("body.all-names-addresses")}${"\n"}
@@ -31,29 +33,16 @@ ${say("body.all-names-addresses")}${"\n"}
 @for(var tile : brief.numbers())
 - ${text(tile.about())}: **${text(tile.value())}** (${text(tile.note())})${tile.missed() ? " (missed)" : ""}
 @endfor
+@template.report.document.decision(view = view, offers = offers)
+@template.report.document.designs(view = view, offers = offers)
 @template.report.document.order(view = view, offers = offers)
 @template.report.document.why(view = view, offers = offers)
-@template.report.document.decision(view = view, offers = offers)
 @endif
 @template.report.document.notices(title = say("body.why-there-no"), offers = offers, notices = view.blockers())
 @template.report.document.notices(title = "What to do", offers = offers, notices = brief.suggestions())
 @if(view.design() == null)
 @template.report.document.changes(view = view)
 @else
-@template.report.document.notices(title = say("tabs.risks"), offers = offers, notices = java.util.stream.Stream.concat(brief.urgent().stream(), brief.furtherRisks().stream()).toList())
-@if(!view.single())
-
-## ${view.sides().size() > 1 ? say("body.with-and-without") : say("body.one-design")}
-
-| |@for(var side : view.sides()) ${text(side.title())}${side.recommended() ? chosen(view) : ""} |@endfor${"\n"}| --- |${" --- |".repeat(view.sides().size())}
-@for(var row : view.comparison())
-| ${text(row.about())} |@for(var cell : row.cells()) ${text(cell)} |@endfor${""}
-@endfor
-@if(other != null && other.asGood() != null && !brief.opensWithOtherDesign())
-
-${"\n" + text(offers.text(other).strip())}
-@endif
-@endif
 
 ## ${say("sections.failures")}
 
@@ -63,19 +52,29 @@ ${"\n" + text(offers.text(other).strip())}
 | ${text(row.failure())} | ${text(row.usually())} | ${text(row.atMost())} |
 @endfor
 
-${text(recovery.basis() + " " + brief.clientAdvice())}
+${text(recovery.basis())}
 
-| ${say("sections.needs-person")} | ${say("sections.takes")} | ${say("sections.helps")} |
-| --- | --- | --- |
+| ${say("sections.needs-person")} | ${say("sections.takes")} | ${say("sections.lost")} | ${say("sections.helps")} |
+| --- | --- | --- | --- |
 @for(var row : recovery.manual())
-| ${text(row.failure())} | ${text(row.takes())} | ${text(row.helps())} |
+| ${text(row.failure())} | ${text(row.takes())}${row.waits().isEmpty() ? "" : " (" + text(row.waits()) + ")"} | ${text(row.lost())} | ${text(row.helps())} |
 @endfor
 
 @for(var note : recovery.notes())
 ${text(note)}
 @endfor
+@template.report.document.notices(title = say("tabs.risks"), offers = offers, notices = java.util.stream.Stream.concat(brief.urgent().stream(), brief.furtherRisks().stream()).toList())
 @template.report.document.notices(title = say("body.open-decisions"), offers = offers, notices = brief.tasks())
 @endif
 @template.report.document.steps(view = view)
+
+@if(view.design() != null)
+
+## ${say("evidence.terms")}
+
+@for(var term : brief.glossary().all())
+- ${text(term)}
+@endfor
+@endif
 
 [report-details.md](report-details.md) has all failures, sizes, ports, settings and answers.

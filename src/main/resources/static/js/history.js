@@ -41,7 +41,8 @@
 
   const seen = document.querySelector('#seen');
   if (seen && others.length > 0) {
-    for (const report of others) {
+    // Opening a report moves it to the front of the storage, but not of this list.
+    for (const report of others.toSorted((one, other) => (Date.parse(other.created) || 0) - (Date.parse(one.created) || 0))) {
       const link = document.createElement('a');
       link.href = report.path;
       link.textContent = report.title;
@@ -55,8 +56,7 @@
     seen.querySelector('button').addEventListener('click', () => {
       write([]);
       document.querySelector('#content').focus();
-      seen.hidden = true;
+      seen.querySelector('ul').replaceChildren();
     });
-    seen.hidden = false;
   }
 })();

@@ -298,4 +298,9 @@ public final class Explanation {
 		return Optional.ofNullable(this.tradeOffs).flatMap(TradeOffs::separateLayers);
 	}
 
+	/** The clusters that show what the machines buy. */
+	public List<DowntimeOption> downtimeOptions() {
+		return (this.tradeOffs != null) ? new DowntimeOptions(this.tradeOffs).all() : List.of();
+	}
+
 }

@@ -127,7 +127,7 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 				.reduce(Message.NONE, Message::then), change, of(trial)));
 	}
 
-	private AskedCluster keptLayout() {
+	AskedCluster keptLayout() {
 		return hasOwnLayout() ? new AskedCluster.Recorded(Built.of(plan().shape())) : newCluster();
 	}
 

@@ -170,6 +170,11 @@ public final class Assessment {
 				assumptions(circumstances().with(Team.DBA_ON_CALL)).minutes(event));
 	}
 
+	/** How often the availability estimate assumes an event in a year. */
+	public double perYear(Event event) {
+		return assumptions(circumstances()).perYear(event);
+	}
+
 	/** The minutes that the availability estimate assumes for a lone server's restart. */
 	public int rebootMinutes() {
 		return SingleServer.REBOOT_MINUTES;

@@ -75,10 +75,10 @@ class EverySentenceTests {
 		System.out.printf("%d reports have %d distinct sentences, a median of %d words and at most %d%n", sweep.size(),
 				sentences, words.get(words.size() / 2), words.getLast());
 		assertThat(words.get(words.size() / 2)).isLessThanOrEqualTo(950);
-		assertThat(sweep).filteredOn((page) -> page.words() > 1300)
+		assertThat(sweep).filteredOn((page) -> page.words() > 1250)
 			.map((page) -> page.words() + " words for " + page.query())
 			.isEmpty();
-		assertThat(sentences).isLessThanOrEqualTo(400);
+		assertThat(sentences).isLessThanOrEqualTo(385);
 	}
 
 	/** Starts with the default, and then takes the report that adds the most. */

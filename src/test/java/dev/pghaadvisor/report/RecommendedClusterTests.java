@@ -101,8 +101,12 @@ class RecommendedClusterTests {
 	@Test
 	void aFourthDatabaseHostHasAReason() {
 		DesignReasons reasons = view(consult("host-failures=two&hosts=five", Map.of())).designReasons();
-		assertThat(reasons.topics().get(3).consequence()).contains(said("row.machines.spare", 4),
-				said("row.machines.voters", 5, 1));
+		assertThat(reasons.topics()
+			.stream()
+			.filter((topic) -> topic.id().equals("failure-tolerance"))
+			.findFirst()
+			.orElseThrow()
+			.consequence()).contains(said("row.machines.spare", 4), said("row.machines.voters", 5, 1));
 	}
 
 	@Test

@@ -36,7 +36,7 @@ class ReportTextTests {
 					team=dba-on-call&failure-domains=shared | {recovery.until-rebuilt} | {recovery.wait}
 					drivers=multi-host&sites=two-and-witness&hosts=three | only have one replica |
 					hosts=one | {row.entry.direct} | our defaults
-					hosts=two&backups=own | {price.promotion} | usually none
+					hosts=two&backups=own | {price.promotion} | {tile.second-failure}
 					network=routed&hosts=three&drivers=single-host | {row.entry.no-address} | {row.entry.multi-host}
 					network=aws | {row.entry.cloud} | Keepalived
 					network=aws&rto=30s | {contest.closer.full:45:55} | recommend the simple

@@ -16,6 +16,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.report.view.Decision;
+import dev.pghaadvisor.report.view.DowntimeChart;
 import dev.pghaadvisor.report.view.Recovery;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.support.Sentences;
@@ -169,11 +170,13 @@ class SectionsAgreeTests {
 	}
 
 	@Test
-	void aTopicThatAddsNothingTakesNoSide() {
+	void theChartHasTheFiguresOfTheTiles() {
 		for (Case one : CASES) {
-			assertThat(one.view().designReasons().topics()).as(one.name())
-				.noneMatch((topic) -> !one.view().single() && topic.decides()
-						&& List.of("row.no-effect", "row.only-sizes").contains(topic.follows().get(0).key()));
+			assertThat(one.view().chart().bars()).as(one.name())
+				.hasSizeBetween(3, 5)
+				.filteredOn(DowntimeChart.Bar::own)
+				.extracting(DowntimeChart.Bar::downtime)
+				.containsExactly(one.tile("availability").orElseThrow().value());
 		}
 	}
 

@@ -179,6 +179,10 @@ public abstract class BrowserTest {
 	/** Creates a report from the form's current values. */
 	protected static void create(Page page) {
 		enterHosts(page);
+		unfold(page, "#sharing");
+		if (page.isVisible("#addresses-mine")) {
+			page.check("#addresses-mine");
+		}
 		shareFromHere(page);
 	}
 
@@ -190,6 +194,7 @@ public abstract class BrowserTest {
 
 	/** Goes from a shared report to the recommendation for its answers. */
 	protected static void revise(Page page) {
+		unfold(page, "#menu");
 		page.click("#revise");
 		page.waitForLoadState();
 		page.getByText("Show the recommendation").click();

@@ -133,6 +133,7 @@ abstract class HistoryJourneys extends BrowserTest {
 		Tab tab = newTab();
 		Journey journey = new Journey(tab, "10.8.0.");
 		journey.type("purpose", "Shop");
+		tab.click("#addresses-mine");
 		tab.follow("#create");
 		String report = tab.evaluate("location.pathname");
 		for (List<String> way : List.of(List.of("#revise"),
@@ -173,6 +174,7 @@ abstract class HistoryJourneys extends BrowserTest {
 		// Only a stated need gets an offer of more hosts.
 		journey.answer("rto", "minutes");
 		tab.toStep(3);
+		tab.click("#addresses-mine");
 		tab.follow("#create");
 		tab.follow("#revise");
 		tab.click("#hosts-one");

@@ -85,6 +85,7 @@ final class Journey {
 			case REVISE -> {
 				toStep(2 + random.nextInt(2));
 				type("purpose", "Shop " + random.nextInt(999));
+				this.tab.click("#addresses-mine");
 				this.tab.follow("#create");
 				arrive(this.expected.copy());
 				toStep(1);

@@ -42,6 +42,9 @@ class PagesIT extends BrowserTest {
 	};
 
 	/** Each kind of page, and how to open it. */
+	private static final List<String> TOPICS = List.of("needs", "failures", "warnings", "reasons", "sizes", "year",
+			"machines", "connect", "ports", "settings", "answers");
+
 	private static Map<String, Consumer<Page>> pages() {
 		Map<String, Consumer<Page>> pages = new LinkedHashMap<>();
 		pages.put("landing", at("/"));
@@ -59,7 +62,7 @@ class PagesIT extends BrowserTest {
 			page.locator("#undo").waitFor();
 			page.click("#share");
 		}));
-		pages.put("advice-details", at("/advice/details"));
+		TOPICS.forEach((topic) -> pages.put("advice-details-" + topic, at("/advice/details?rpo=zero#" + topic)));
 		pages.put("advice-simple", at(SIMPLE));
 		pages.put("advice-cloud", at("/advice?network=aws&pooler=transaction&backups=s3&monitoring=prometheus")
 			.andThen(PagesIT::enterHosts));
@@ -86,6 +89,7 @@ class PagesIT extends BrowserTest {
 		pages.put("manual", at("/manual/simple-or-full.md"));
 		pages.put("not-found", at("/nowhere"));
 		pages.put("gone", at(SIMPLE).andThen(PagesIT::submit).andThen((page) -> {
+			unfold(page, "#menu");
 			page.getByText("Delete this report").click();
 			page.locator(".delete button").click();
 			page.waitForLoadState();
@@ -164,11 +168,13 @@ class PagesIT extends BrowserTest {
 	@Test
 	void germanTablesAndDrawingsFitAPhone() {
 		Page page = open(phone().setLocale("de"));
-		page.navigate("/advice/details?sites=two");
-		assertThat(page.locator(".wide").count()).isGreaterThan(4);
-		assertThat((List<?>) page.locator(".wide")
-			.evaluateAll("(all) => all.filter((e) => e.scrollWidth > e.clientWidth).map((e) => e.ariaLabel)"))
-			.isEmpty();
+		for (String topic : TOPICS) {
+			page.navigate("/advice/details?sites=two#" + topic);
+			assertThat(page.locator(".wide").count()).isGreaterThan(4);
+			assertThat((List<?>) page.locator(".wide")
+				.evaluateAll("(all) => all.filter((e) => e.scrollWidth > e.clientWidth).map((e) => e.ariaLabel)"))
+				.isEmpty();
+		}
 		page.navigate("/evidence");
 		assertThat((List<?>) page.locator(".stage:visible .databases > span")
 			.evaluateAll("(all) => all.map((e) => e.scrollWidth - e.clientWidth)")).isNotEmpty()
@@ -213,7 +219,7 @@ class PagesIT extends BrowserTest {
 		for (String unprinted : List.of("#shared nav", "#revise", ".share", ".delete")) {
 			assertThat(page.locator(unprinted).first().isVisible()).as(unprinted).isFalse();
 		}
-		assertThat(page.locator(".report .drawing svg").isVisible()).isTrue();
+		assertThat(page.locator(".proposal .drawing svg").isVisible()).isTrue();
 	}
 
 	@Test

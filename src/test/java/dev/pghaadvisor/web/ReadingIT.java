@@ -46,13 +46,54 @@ class ReadingIT extends BrowserTest {
 	}
 
 	@Test
-	void theFirstScreenHoldsTheFiguresAndWhatToOrder() {
+	void theFirstScreenHoldsTheFiguresAndLeadsToTheCards() {
 		Page page = open(desktop().setViewportSize(1440, 900));
 		page.navigate("/advice");
-		for (String part : List.of("#verdict", "#why", ".tiles", ".purchase tbody tr:first-child")) {
+		for (String part : List.of("#verdict", "#why", ".tiles", "#simple-or-full")) {
 			assertThat(page.locator(part)).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
 		}
 		assertThat(page.locator(".proposal .offer")).hasCount(0);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "en", "de" })
+	void aPhoneHasTheWholeReasonAboveTheButtons(String language) {
+		Page page = open(phone().setLocale(language));
+		page.navigate("/advice");
+		var reason = page.locator("#why").boundingBox();
+		assertThat(reason.y + reason.height).isLessThan(page.locator(".actions.next").boundingBox().y);
+	}
+
+	@Test
+	void theReplayOpensInPlaceWithoutJavaScript() {
+		Page page = open(desktop().setJavaScriptEnabled(false));
+		page.navigate("/advice");
+		assertThat(page.locator(".replay")).isHidden();
+		page.press("#replay > summary", "Enter");
+		assertThat(page.locator(".comparison .replay")).isVisible();
+	}
+
+	@Test
+	void theDetailsShowOneTopicKeepTheirFormAndPrintWhole() {
+		Page page = open(desktop().setJavaScriptEnabled(false));
+		page.navigate("/advice/details");
+		Locator topics = page.locator(".appendix > section > h2:visible");
+		for (Locator link : page.locator(".chips a").all()) {
+			link.click();
+			assertThat(topics).hasId(link.getAttribute("href").substring(1));
+			assertThat(link).isInViewport();
+		}
+		page.click(".chips [href='#year']");
+		page.click(".assume summary");
+		page.fill("#assume-disk-full-minutes", "2 h");
+		page.press("#assume-disk-full-minutes", "Enter");
+		assertThat(page.locator("#assume-disk-full-minutes")).hasValue("120");
+		assertThat(topics).hasId("year");
+		page.click(".assume .fix");
+		assertThat(page.locator("#assume-disk-full-minutes")).hasValue("");
+		assertThat(topics).hasId("year");
+		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
+		assertThat(topics).hasCount(page.locator(".chips a").count());
 	}
 
 	@Test
@@ -93,12 +134,13 @@ class ReadingIT extends BrowserTest {
 		Page reader = open(desktop());
 		reader.navigate(author.url());
 		assertThat(reader.innerText("body"))
-			.containsSubsequence("with Ansible", "View the configs", "Change the answers", "Proposed by: Platform team",
-					"Created on", "We recommend the full design", "Debian 13", "What to order", "Why this design",
-					"Risks", "Someone must act if", "Open decisions", "Terms", "Share this link")
+			.containsSubsequence("with Ansible", "Menu", "Proposed by: Platform team", "Created on",
+					"We recommend the full design", "Debian 13", "Simple or full?", "What the machines buy",
+					"What to order", "Why this design", "Someone must act if", "Risks", "Open decisions", "Terms",
+					"Share this link")
 			.containsOnlyOnce("Share this link");
 		reader.setViewportSize(360, 740);
-		for (String part : List.of("#verdict", "[data-tile=outage]", "[data-tile=loss]")) {
+		for (String part : List.of("#verdict", "#why", "[data-tile=outage] .value")) {
 			assertThat(reader.locator(part)).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
 		}
 	}
@@ -112,8 +154,8 @@ class ReadingIT extends BrowserTest {
 		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
 		assertThat(page.locator(".offer:visible").all()).isNotEmpty()
 			.allSatisfy((offer) -> assertThat(offer.innerText()).isEqualToIgnoringWhitespace(offer.textContent()));
-		// Both designs can have the same cell.
-		page.evaluate("() => document.querySelector('.why-this')?.remove()");
+		// Several options can miss the same requirement.
+		page.evaluate("() => document.querySelector('.ladder').remove()");
 		assertThat(page.innerText("main").split("(?<=[.]) |[\\n\\t]")).filteredOn((sentence) -> sentence.endsWith("."))
 			.doesNotHaveDuplicates();
 	}
@@ -242,9 +284,9 @@ class ReadingIT extends BrowserTest {
 		shareFromHere(page);
 		page.waitForURL("**/r/*");
 		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
-		var order = page.locator("section:has(> #order)").boundingBox();
-		assertThat(order.y + order.height).isLessThan(1016);
-		assertThat(page.locator("#steps + ol")).isVisible();
+		var cards = page.locator(".cards").boundingBox();
+		assertThat(cards.y + cards.height).isLessThan(1016);
+		assertThat(page.locator("summary:has(#steps) + ol")).isVisible();
 	}
 
 	private Page withClipboard() {

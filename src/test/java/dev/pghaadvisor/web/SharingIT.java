@@ -32,6 +32,46 @@ class SharingIT extends BrowserTest {
 	}
 
 	@Test
+	void hostsThatAreAddedToASharedReportStayPrivateUntilTheUserChooses() {
+		Page page = open(desktop());
+		page.navigate("/advice");
+		shareFromHere(page);
+		assertThat(page.innerText("#shared .done")).contains("Done", "Copy").doesNotContain("advisor.public-url");
+		unfold(page, "#menu");
+		page.getByText("Enter your hosts").click();
+		page.fill("#hosts-0-address", "10.8.0.11");
+		shareFromHere(page);
+		assertThat(answers(page) + page.content()).doesNotContain(PRIVATE);
+	}
+
+	@Test
+	void theBarHasOneButtonAndAMenuOnAPhone() {
+		Page page = open(phone().setLocale("de"));
+		page.navigate("/advice");
+		shareFromHere(page);
+		assertThat(page.locator("#shared nav :is(a, button, summary):visible").allInnerTexts()).hasSize(3);
+		assertThat(page.locator("#shared nav").boundingBox().height).isLessThan(60);
+	}
+
+	@Test
+	void yourReportsKeepTheirOrderAndTakeTwoClicksToForget() {
+		Page page = open(desktop());
+		page.navigate("/advice?criticality=lab");
+		shareFromHere(page);
+		String older = page.url();
+		page.navigate("/advice");
+		shareFromHere(page);
+		page.navigate(older);
+		page.navigate("/review");
+		page.click("header a[href='/#seen']");
+		page.click("#seen summary");
+		assertThat(page.innerText("#seen")).containsSubsequence("full design", "simple design", "stay online");
+		page.click("#seen button");
+		page.reload();
+		assertThat(page.locator("#seen li").count()).isZero();
+	}
+
+	@Test
 	void theChoiceOfExampleAddressesIsRememberedWithTheHosts() {
 		Page page = withOwnHosts();
 		page.locator("#sharing > summary").click();
@@ -128,6 +168,7 @@ class SharingIT extends BrowserTest {
 	}
 
 	private static void delete(Page page) {
+		unfold(page, "#menu");
 		page.click(".delete > summary");
 		page.click(".delete button");
 		page.waitForURL("**/delete*");

@@ -39,6 +39,7 @@ class WizardIT extends BrowserTest {
 
 		create(page);
 		assertThat(page.url()).matches(".*/r/[A-Za-z0-9_-]{22}");
+		unfold(page, "#menu");
 		Download download = page.waitForDownload(() -> page.click("#zip"));
 		assertThat(download.suggestedFilename()).startsWith("orders-").endsWith(".zip");
 		Path zip = folder.resolve("bundle.zip");
@@ -143,6 +144,7 @@ class WizardIT extends BrowserTest {
 		assertThat(response.status()).isEqualTo(200);
 		assertThat(response.headerValue("x-robots-tag")).contains("noindex");
 		assertThat(reader.getByText("Delete this report").count()).isZero();
+		unfold(owner, "#menu");
 		owner.getByText("Delete this report").click();
 		owner.locator(".delete button").click();
 		assertThat(owner.locator("h1").textContent()).contains("deleted");

@@ -120,4 +120,9 @@ public enum Event {
 		return (this == RESTORE) ? YearlyDowntime.YEAR : WEEK_MINUTES;
 	}
 
+	/** The longest time with which this many events still fit into a year. */
+	public int mostMinutes(double perYear) {
+		return (int) Math.min(mostMinutes(), YearlyDowntime.YEAR / perYear);
+	}
+
 }

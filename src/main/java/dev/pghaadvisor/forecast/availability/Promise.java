@@ -29,7 +29,11 @@ public enum Promise implements Named {
 
 	/** Best effort allows any downtime. */
 	public boolean allows(double minutesPerYear) {
-		return this == BEST_EFFORT || minutesPerYear <= YearlyDowntime.YEAR * (100 - this.percent) / 100;
+		return this == BEST_EFFORT || minutesPerYear <= allowedMinutes();
+	}
+
+	public double allowedMinutes() {
+		return YearlyDowntime.YEAR * (100 - this.percent) / 100;
 	}
 
 	/** The downtime that the target allows in a year. */

@@ -9,6 +9,7 @@ import dev.pghaadvisor.report.drawing.Diagram;
 import dev.pghaadvisor.report.drawing.FailureChart;
 import dev.pghaadvisor.report.drawing.ReplayChart;
 import dev.pghaadvisor.report.offers.Offers;
+import dev.pghaadvisor.report.view.Comparison;
 import dev.pghaadvisor.report.view.Decision;
 import dev.pghaadvisor.report.view.Drawing;
 import dev.pghaadvisor.report.view.ReportView;
@@ -80,7 +81,7 @@ public record Brief(ReportView view) {
 	}
 
 	public ReplayChart replay() {
-		return new ReplayChart(Objects.requireNonNull(this.view.replay()));
+		return new ReplayChart(Objects.requireNonNull(Objects.requireNonNull(this.view.comparison()).replay()));
 	}
 
 	/** The layers, which have no hosts if the advice is blocked. */
@@ -89,10 +90,21 @@ public record Brief(ReportView view) {
 		return (drawing != null) ? new Diagram(drawing) : Diagram.of(List.of(), Message.NONE);
 	}
 
+	public Diagram outline(Comparison.Card card) {
+		return new Diagram(Objects.requireNonNull(card.drawing()));
+	}
+
+	/** Explains the drawing's words. */
+	public Message caption() {
+		if (!this.view.single()) {
+			return Message.of("caption.cluster");
+		}
+		return Message.of(drawing().standby().isEmpty() ? "caption.server" : "caption.standby");
+	}
+
 	/** The figures only hold for clients that notice a dead host. */
 	public Message clientAdvice() {
-		return Message
-			.of((this.view.designs().size() > 1) ? "sections.client-settings" : "sections.client-settings-alone");
+		return Message.of("sections.client-settings");
 	}
 
 	/**
@@ -128,6 +140,7 @@ public record Brief(ReportView view) {
 			.withFixes(this.view.blockers())
 			.withFixes(urgent())
 			.withFixes(suggestions())
+			.withChart()
 			.withTopics()
 			.withFixes(furtherRisks())
 			.withFixes(tasks())
@@ -203,11 +216,6 @@ public record Brief(ReportView view) {
 	/** The answers that were "not sure". */
 	public List<GivenAnswer> unconfirmed() {
 		return this.view.answered("assumed");
-	}
-
-	/** Explains the programs that the cluster runs. */
-	public List<Message> programs() {
-		return glossary().programs();
 	}
 
 	public Glossary glossary() {

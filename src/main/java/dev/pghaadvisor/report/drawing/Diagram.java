@@ -2,6 +2,7 @@ package dev.pghaadvisor.report.drawing;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -11,6 +12,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.network.Ports;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.report.machines.Machines;
 import dev.pghaadvisor.report.view.Drawing;
 import dev.pghaadvisor.report.view.ReportView.Machine;
@@ -45,6 +47,16 @@ public record Diagram(Drawing drawing) {
 						Message.of("duration.days", plan.inventory().get(InventoryFields.BACKUP_RETENTION_DAYS)))
 						: Message.NONE,
 				plan.shape().hasReportingReplica() ? plan.reportingHost().name().value() : "");
+	}
+
+	/** A design's layers, whose hosts only have numbers. */
+	public static Drawing outline(Shape shape, boolean routesReads) {
+		List<Set<Role>> hosts = shape.nodes().roles();
+		List<Machine> machines = IntStream.range(0, hosts.size())
+			.mapToObj((host) -> new Machine("" + host, "", hosts.get(host).stream().map(Role::id).toList(), ""))
+			.toList();
+		return new Drawing(machines, entry(shape.entry().id(), ""), routesReads, Message.NONE,
+				shape.hasReportingReplica() ? "" + (shape.nodes().databases() - 1) : "");
 	}
 
 	/** Draws hosts that don't make a valid cluster yet. */

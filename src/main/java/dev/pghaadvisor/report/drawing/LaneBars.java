@@ -38,9 +38,13 @@ public final class LaneBars {
 	}
 
 	static ClientLane of(String client, String met, int seconds) {
+		return of(title(client), Lane.parse(met).stretches(), seconds);
+	}
+
+	static ClientLane of(Message title, List<Lane.Stretch> met, int seconds) {
 		List<ClientLane.Stretch> stretches = new ArrayList<>();
 		double from = 0;
-		for (Lane.Stretch stretch : Lane.parse(met).stretches()) {
+		for (Lane.Stretch stretch : met) {
 			double until = Math.min(seconds, stretch.until());
 			if (until > from) {
 				stretches.add(new ClientLane.Stretch(ClientLane.State.valueOf(stretch.state().name()),
@@ -49,7 +53,7 @@ public final class LaneBars {
 				from = until;
 			}
 		}
-		return new ClientLane(title(client), stretches);
+		return new ClientLane(title, stretches);
 	}
 
 	private static Message title(String client) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 import dev.pghaadvisor.forecast.Assessment;
+import dev.pghaadvisor.forecast.availability.Team;
 import dev.pghaadvisor.forecast.survival.ServerLoss;
 import dev.pghaadvisor.forecast.survival.Survival;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -21,13 +22,26 @@ record ManualRepairs(Assessment cluster) {
 
 	List<Recovery.Manual> rows() {
 		List<Recovery.Manual> rows = new ArrayList<>();
-		rows.add(this.cluster.shape().single() ? lostServer() : new Recovery.Manual(fatalHosts(),
-				Message.of("recovery.until-rebuilt"), help(isApart() ? "replace" : "hardware")));
-		rows.add(new Recovery.Manual(Message.of("recovery.if.disk"), Message.of("recovery.until-freed"),
+		rows.add(this.cluster.shape().single() ? lostServer()
+				: new Recovery.Manual(fatalHosts(), Message.of("recovery.until-rebuilt"), waits(), ifDisksSurvive(),
+						help(isApart() ? "replace" : "hardware")));
+		rows.add(new Recovery.Manual(Message.of("recovery.if.disk"), Message.of("recovery.until-freed"), waits(),
+				Message.of("loss.none"),
 				help(this.cluster.shape().addOns().monitoring() ? "load-alerts" : "watch-space")));
 		rows.add(deletedData());
 		lostSite().ifPresent(rows::add);
 		return rows;
+	}
+
+	/** The user's own repair times replace our wait. */
+	private Message waits() {
+		long minutes = this.cluster.plan().advice().answers().get(Team.CHOICE).waitMinutes();
+		return Message.of("recovery.wait", Durations.roughly(minutes))
+			.when(minutes > 0 && this.cluster.typed().minutes().isEmpty());
+	}
+
+	private Message ifDisksSurvive() {
+		return Message.of(this.cluster.plan().unsafeSettings().isEmpty() ? "loss.none-with-disks" : "loss.no-bound");
 	}
 
 	private boolean isApart() {
@@ -36,12 +50,14 @@ record ManualRepairs(Assessment cluster) {
 
 	private Recovery.Manual lostServer() {
 		Message failure = Message.of("recovery.if.server");
+		Message lost = this.cluster.serverLoss().words();
 		return switch (this.cluster.serverLoss()) {
 			case LATEST_COMMITS -> new Recovery.Manual(Message.of("recovery.if.first-server"),
-					Message.of("recovery.until-promoted"), help("practise-promotion"));
+					Message.of("recovery.until-promoted"), waits(), lost, help("practise-promotion"));
 			case UNARCHIVED_WAL, SINCE_OWN_BACKUP ->
-				new Recovery.Manual(failure, Message.of("recovery.until-replaced"), help("standby"));
-			case EVERYTHING -> new Recovery.Manual(failure, Message.of("recovery.recreate"), help("backups"));
+				new Recovery.Manual(failure, Message.of("recovery.until-replaced"), waits(), lost, help("standby"));
+			case EVERYTHING ->
+				new Recovery.Manual(failure, Message.of("recovery.recreate"), waits(), lost, help("backups"));
 		};
 	}
 
@@ -64,10 +80,12 @@ record ManualRepairs(Assessment cluster) {
 	private Recovery.Manual deletedData() {
 		Message failure = Message.of("recovery.if.deleted");
 		return switch (this.cluster.totalLoss()) {
-			case EVERYTHING -> new Recovery.Manual(failure, Message.of("setup.no-restore"), help("backups"));
-			case SINCE_OWN_BACKUP ->
-				new Recovery.Manual(failure, Message.of("recovery.own-restore"), help("practise-restore"));
-			default -> new Recovery.Manual(failure, restore(), help("practise-restore"));
+			case EVERYTHING -> new Recovery.Manual(failure, Message.of("setup.no-restore"), Message.NONE,
+					Message.of("loss.deleted"), help("backups"));
+			case SINCE_OWN_BACKUP -> new Recovery.Manual(failure, Message.of("recovery.own-restore"), Message.NONE,
+					ServerLoss.SINCE_OWN_BACKUP.words(), help("practise-restore"));
+			default -> new Recovery.Manual(failure, restore(), Message.NONE, Message.of("loss.after-restore-point"),
+					help("practise-restore"));
 		};
 	}
 
@@ -85,19 +103,21 @@ record ManualRepairs(Assessment cluster) {
 				.map(Message::plain)
 				.reduce((one, next) -> Message.of("recovery.either", one, next))
 				.map((sites) -> new Recovery.Manual(Message.of("recovery.if.named-site", sites), untilBack,
-						help("spread")));
+						Message.NONE, ifDisksSurvive(), help("spread")));
 		}
 		ClusterPlan plan = this.cluster.plan();
 		if (OtherSite.isInAnotherSite(plan)) {
-			return Optional.of(new Recovery.Manual(Message.of("recovery.if.leading-site"),
-					Message.of("recovery.until-promoted"), help("practise-promotion")));
+			return Optional
+				.of(new Recovery.Manual(Message.of("recovery.if.leading-site"), Message.of("recovery.until-promoted"),
+						waits(), ServerLoss.LATEST_COMMITS.words(), help("practise-promotion")));
 		}
 		Message failure = Message.of("recovery.if.site");
 		if (plan.shape().addOns().s3()) {
-			return Optional.of(new Recovery.Manual(failure, Message.of("recovery.until-restored"),
-					Message.of("recovery.help.practise-new-hosts")));
+			return Optional.of(new Recovery.Manual(failure, Message.of("recovery.until-restored"), Message.NONE,
+					this.cluster.totalLoss().words(), Message.of("recovery.help.practise-new-hosts")));
 		}
-		return Optional.of(new Recovery.Manual(failure, untilBack, help(whereToKeepBackups())));
+		return Optional
+			.of(new Recovery.Manual(failure, untilBack, Message.NONE, ifDisksSurvive(), help(whereToKeepBackups())));
 	}
 
 	private String whereToKeepBackups() {

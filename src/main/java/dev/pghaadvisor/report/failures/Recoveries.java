@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.advice.DesignForecast;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.availability.Availability;
-import dev.pghaadvisor.forecast.availability.Team;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.settings.Synchronous;
@@ -40,18 +39,11 @@ public final class Recoveries {
 
 	private static List<Message> notes(Assessment cluster) {
 		List<Message> notes = new ArrayList<>();
-		notes.add(waitForStaff(cluster));
+
 		betweenSites(cluster).stream().limit(1).forEach((key) -> notes.add(Message.of("limit." + key)));
 		// No failover ends these outages, so the table's longest times don't cover them.
 		notes.add(Message.of(cluster.plan().synchronous().on() ? "limit.link-or-connections" : "limit.connections"));
-		return notes.stream().filter((note) -> !note.isEmpty()).toList();
-	}
-
-	/** The user's own repair times replace our wait. */
-	private static Message waitForStaff(Assessment cluster) {
-		Team team = cluster.plan().advice().answers().get(Team.CHOICE);
-		return Message.of("recovery.wait", Durations.roughly(team.waitMinutes()))
-			.when(team.waitMinutes() > 0 && cluster.typed().minutes().isEmpty());
+		return notes;
 	}
 
 	public static List<Message> limits(Assessment cluster) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import dev.pghaadvisor.report.view.Decision;
 import dev.pghaadvisor.report.view.Decision.Verdict;
@@ -100,6 +101,16 @@ public final class Offers {
 		return this;
 	}
 
+	/** The chart has its own buttons, which later parts don't repeat. */
+	public Offers withChart() {
+		Stream.ofNullable(this.view.chart())
+			.flatMap((chart) -> chart.bars().stream())
+			.filter((bar) -> !bar.query().isEmpty())
+			.forEach((bar) -> this.byPart.put(bar,
+					new Offer(Message.NONE, List.of(), bar.title(), bar.query(), Offer.Kind.ANSWERS)));
+		return this;
+	}
+
 	public Offers withLayers() {
 		Decision.Layers layers = this.view.decision().layers();
 		if (layers != null) {
@@ -122,10 +133,8 @@ public final class Offers {
 			.stream()
 			.filter((one) -> other.meets().contains(one.question()))
 			.toList();
-		Message gain = met.isEmpty()
-				? Objects.requireNonNullElse(other.asGood(), Message.of("offer.instead-of-" + this.view.design()))
-				: Message.of("offer.meets", met.size(), titles(met));
-		return new Offer(gain.then(other.saves()), other.givesUp(), other.words(), other.query(), Offer.Kind.DESIGN);
+		Message gain = met.isEmpty() ? Message.NONE : Message.of("offer.meets", met.size(), titles(met));
+		return new Offer(gain, other.givesUp(), other.words(), other.query(), Offer.Kind.DESIGN);
 	}
 
 	private void add(Object part, Offer offer) {

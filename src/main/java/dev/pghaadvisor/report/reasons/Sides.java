@@ -39,10 +39,6 @@ public final class Sides {
 		return recommendation.explanation().designForecasts().stream().map(Sides::side).toList();
 	}
 
-	public static List<Message> titles(Recommendation recommendation) {
-		return Contrasts.designs(recommendation).stream().map(Sides::title).toList();
-	}
-
 	private static Message title(Assessment cluster) {
 		if (cluster.shape().single()) {
 			return Message.of(OtherSite.of(cluster.plan()).isPresent() ? "side.two-servers" : "title.one-server");

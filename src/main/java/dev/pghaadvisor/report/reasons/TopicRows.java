@@ -62,8 +62,8 @@ public final class TopicRows {
 			.questionnaire()
 			.sections()
 			.stream()
-			.filter(rows::hasRow)
 			.map(rows::row)
+			.filter((row) -> row.decides() || !row.follows().isEmpty())
 			.toList();
 		return new DesignReasons(topics, ReportView.query(recommendation.given()));
 	}
@@ -71,32 +71,15 @@ public final class TopicRows {
 	private Topic row(Section topic) {
 		Optional<Finding> deciding = this.deciding.filter((one) -> this.arguments.topic(one) == topic);
 		List<Message> follows = new ArrayList<>();
-		deciding.map(this::reason).ifPresent(follows::add);
+		// A cluster gives this reason on its card.
+		if (deciding.isPresent() && this.plan.shape().single()) {
+			follows.add(RuleReasons.behindVerdict(this.recommendation));
+		}
 		this.effects.lines()
 			.stream()
 			.filter((line) -> isIn(topic, line.question()))
 			.forEach((line) -> follows.add(line.words()));
-		if (follows.isEmpty()) {
-			follows.add(Message.of(topic.id().equals("workload") ? "row.only-sizes" : "row.no-effect"));
-		}
 		return new Topic(topic.id(), topic.heading(), answersIn(topic), follows, deciding.isPresent(), offersIn(topic));
-	}
-
-	private boolean hasRow(Section topic) {
-		return !answersIn(topic).isEmpty()
-				|| this.effects.lines().stream().anyMatch((line) -> isIn(topic, line.question()));
-	}
-
-	/** The verdict has given the deciding reason, so its row says what is behind it. */
-	private Message reason(Finding deciding) {
-		if (deciding.because().key().startsWith("contest.need.")) {
-			return Message.of("row.design.need-first",
-					Message.of("requirement." + deciding.answers().keySet().iterator().next()));
-		}
-		return this.recommendation.explanation()
-			.lead(deciding)
-			.flatMap((lead) -> Message.find("row.decides." + deciding.rule()))
-			.orElseGet(() -> deciding.because());
 	}
 
 	private boolean isIn(Section topic, String question) {

@@ -62,7 +62,7 @@ record Caveat(Message title, Message sentence) {
 
 	Opening before(Opening opening) {
 		return new Opening(this.title.isEmpty() ? opening.title() : this.title, opening.setup(), this.sentence,
-				opening.reason(), opening.gain(), opening.price(), opening.existing());
+				opening.reason(), opening.gain(), opening.price(), opening.close(), opening.existing());
 	}
 
 }

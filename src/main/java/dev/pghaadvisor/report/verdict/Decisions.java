@@ -16,7 +16,6 @@ import dev.pghaadvisor.report.failures.SplitBrain;
 import dev.pghaadvisor.report.machines.Orders;
 import dev.pghaadvisor.report.offers.AnswerWords;
 import dev.pghaadvisor.report.offers.Notices;
-import dev.pghaadvisor.report.reasons.Contrasts;
 import dev.pghaadvisor.report.view.Decision;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.rules.Design;
@@ -55,20 +54,13 @@ public final class Decisions {
 	private static Decision.OtherDesign other(Recommendation recommendation, Design design) {
 		Map<String, String> query = new HashMap<>(recommendation.given());
 		query.put(Built.DESIGN, design.id());
-		// Beside a miss, its remedy matters more than a design that misses it too.
-		boolean misses = recommendation.requirements().stream().anyMatch((one) -> one.missed() || !one.scored());
-		boolean asGood = !misses && recommendation.explanation().isAsGood(design);
-		List<Integer> machines = Contrasts.machines(recommendation);
-		Message saves = (machines.get(1) < machines.get(0))
-				? Message.of("trade.machines", machines.get(1), machines.get(0)) : Message.NONE;
 		return new Decision.OtherDesign(Message.of("decision.take-" + design.id()), ReportView.query(query),
-				asGood ? Message.of("decision.as-good") : null, recommendation.explanation().costsOf(design),
+				recommendation.explanation().costsOf(design),
 				recommendation.explanation()
 					.onlyMetBy(design)
 					.stream()
 					.filter(recommendation.advice().answers()::isAsked)
-					.toList(),
-				saves);
+					.toList());
 	}
 
 	private static List<Decision.Verdict> verdicts(Recommendation recommendation) {

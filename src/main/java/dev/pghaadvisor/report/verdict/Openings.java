@@ -3,20 +3,17 @@ package dev.pghaadvisor.report.verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.forecast.Assessment;
-import dev.pghaadvisor.forecast.evidence.QueryWait;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Nodes;
-import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.report.reasons.Arguments;
-import dev.pghaadvisor.report.reasons.Contrasts;
+import dev.pghaadvisor.report.reasons.Rivals;
 import dev.pghaadvisor.report.view.Opening;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
@@ -25,11 +22,9 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.text.Message;
 
 /**
- * Words the verdict. docs/simple-or-full.md has the measurements behind its sentences.
+ * Words the verdict without figures, which the cards and the chart have.
  */
 public final class Openings {
-
-	private static final int NOTICEABLE_SECONDS = 3;
 
 	private Openings() {
 	}
@@ -46,16 +41,18 @@ public final class Openings {
 		if (plan.shape().single()) {
 			String kind = OtherSite.of(plan).isPresent() ? "two-servers" : "one-server";
 			return new Opening(Message.of("opening." + (recommendation.keepsRunning() ? "keep." : "build.") + kind),
-					setup(plan), Message.NONE, reason, Message.of("gain." + kind), serverPrice(cluster),
+					setup(plan), Message.NONE, reason, Message.of("gain." + kind), serverPrice(cluster), false,
 					ExistingServer.of(plan));
 		}
 		Message title = Message.of("opening." + urging(recommendation) + "." + plan.shape().design().id());
-		OptionalLong saved = saved(cluster, recommendation.explanation().otherDesign());
-		return (plan.shape().design() == Design.FULL)
-				? new Opening(title, setup(plan), Message.NONE, reason, fullGain(plan, deciding, saved),
-						fullPrice(plan, Contrasts.machines(recommendation)), ExistingServer.of(plan))
-				: new Opening(title, setup(plan), Message.NONE, reason, simpleGain(plan.shape()),
-						simplePrice(plan.shape(), saved), ExistingServer.of(plan));
+		Optional<Rivals> rivals = Rivals.of(recommendation).filter(Rivals::replicateAlike);
+		long saved = rivals.map(Rivals::savedSeconds).orElse(0L);
+		boolean full = plan.shape().design() == Design.FULL;
+		Message gain = full ? fullGain(plan, deciding, saved) : Message.of("gain.no-proxy");
+		Message price = full ? fullPrice(rivals.filter(Rivals::haveSameOutage).isPresent())
+				: simplePrice(plan.shape(), saved);
+		return new Opening(title, setup(plan), Message.NONE, reason, gain, price, Rivals.isClose(recommendation),
+				ExistingServer.of(plan));
 	}
 
 	private static Message serverPrice(Assessment server) {
@@ -102,26 +99,7 @@ public final class Openings {
 				: deciding.because();
 	}
 
-	/**
-	 * The seconds by which HAProxy shortens a failover, or empty if we don't know. It
-	 * only gains time against the slow health checks of a load balancer.
-	 */
-	private static OptionalLong saved(Assessment cluster, Optional<Assessment> other) {
-		if (other.isEmpty()) {
-			return (cluster.shape().entry() == ClientAccess.KEEPALIVED) ? OptionalLong.of(0) : OptionalLong.empty();
-		}
-		if (other.get().shape().nodes().databases() != cluster.shape().nodes().databases()
-				|| !other.get().facts().synchronous().equals(cluster.facts().synchronous())) {
-			// The difference wouldn't be HAProxy's alone.
-			return OptionalLong.of(0);
-		}
-		long longer = other.get().outage().typical() - cluster.outage().typical();
-		long saved = (cluster.shape().design() == Design.FULL) ? longer : -longer;
-		return OptionalLong.of((saved < NOTICEABLE_SECONDS) ? 0 : saved);
-	}
-
-	/** The waits were only measured behind a virtual IP. */
-	private static Message fullGain(ClusterPlan plan, Optional<Finding> deciding, OptionalLong saved) {
+	private static Message fullGain(ClusterPlan plan, Optional<Finding> deciding, long saved) {
 		Shape shape = plan.shape();
 		if (shape.entry() == ClientAccess.MULTI_HOST && plan.advice().answers().is("drivers", "multi-host")) {
 			return Message.of(plan.advice().answers().is("read-scaling", "none") ? ends(shape) : "gain.beyond-drivers");
@@ -132,15 +110,12 @@ public final class Openings {
 		if (shape.entry() == ClientAccess.MULTI_HOST && decidedForFull(deciding, "network")) {
 			return Message.of("gain.any-host");
 		}
-		if (saved.orElse(0) > 0) {
-			return Message.of("gain.faster", saved.getAsLong());
-		}
-		return (shape.entry() == ClientAccess.KEEPALIVED) ? measuredWaits("gain.power-loss", shape)
-				: Message.of(ends(shape));
+		return Message.of((saved > 0) ? "gain.faster" : ends(shape));
 	}
 
 	private static String ends(Shape shape) {
-		return shape.entryOnDatabaseHosts() ? "gain.ends.shared" : "gain.ends";
+		return (shape.entryOnDatabaseHosts() && shape.entry() != ClientAccess.KEEPALIVED) ? "gain.ends.shared"
+				: "gain.ends";
 	}
 
 	private static boolean decidedForFull(Optional<Finding> deciding, String question) {
@@ -149,36 +124,15 @@ public final class Openings {
 			.isPresent();
 	}
 
-	/**
-	 * @param totals this cluster's machines, and the simple design's if that can work
-	 */
-	private static Message fullPrice(ClusterPlan plan, List<Integer> totals) {
-		if (totals.size() > 1) {
-			return (totals.get(0) > totals.get(1)) ? Message.of("price.totals", totals.get(0), totals.get(1))
-					: Message.of("price.shared");
-		}
-		int machines = plan.shape().nodes().dedicated(Role.HAPROXY)
-				+ OtherSite.of(plan).map((other) -> other.shape().nodes().dedicated(Role.HAPROXY)).orElse(0);
-		return (machines == 0) ? Message.of("price.shared") : Message.of("price.own-hosts", machines);
+	private static Message fullPrice(boolean asSlow) {
+		return Message.of(asSlow ? "price.no-faster" : "price.program");
 	}
 
-	private static Message simpleGain(Shape shape) {
-		return Message.of((shape.entry() == ClientAccess.KEEPALIVED) ? "gain.vip-alone" : "gain.no-proxy");
-	}
-
-	private static Message simplePrice(Shape shape, OptionalLong saved) {
-		if (saved.orElse(0) > 0) {
-			return Message.of(shape.entry().balanced() ? "price.slower-checks" : "price.slower", saved.getAsLong());
+	private static Message simplePrice(Shape shape, long saved) {
+		if (saved < 0) {
+			return Message.of("price.slower");
 		}
-		if (shape.entry() == ClientAccess.KEEPALIVED) {
-			return measuredWaits("price.power-loss", shape);
-		}
-		return Message.of(shape.entry().balanced() ? "price.balancer" : "price.drivers");
-	}
-
-	private static Message measuredWaits(String key, Shape shape) {
-		return Message.of(key, QueryWait.in(shape.design()).words(), QueryWait.in(shape.design().other()).words(),
-				Platform.DEBIAN_13.distribution().title());
+		return Message.of(shape.entry().balanced() ? "price.balancer" : "price.later");
 	}
 
 	private static List<Message> setup(ClusterPlan plan) {

@@ -63,13 +63,10 @@ public record Decision(List<Verdict> requirements, List<Order> order, List<Messa
 	/**
 	 * A link to the same answers with the other design.
 	 *
-	 * @param asGood says that it meets the same requirements, or null if it doesn't
 	 * @param givesUp what gets worse with it
 	 * @param meets the questions of the unmet requirements that it meets
-	 * @param saves the machines that it saves, or {@link Message#NONE}
 	 */
-	public record OtherDesign(Message words, String query, @Nullable Message asGood, List<Message> givesUp,
-			List<String> meets, Message saves) {
+	public record OtherDesign(Message words, String query, List<Message> givesUp, List<String> meets) {
 
 		public OtherDesign {
 			givesUp = List.copyOf(givesUp);

@@ -12,18 +12,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param setup the machines, the operating system and PostgreSQL's version
  * @param caveat what comes before the design, or {@link Message#NONE}
+ * @param close whether the other design would do about as well
  * @param existing whether the user's own server can be one of the hosts, or null without
  * an existing database
  */
 public record Opening(Message title, List<Message> setup, Message caveat, Message reason, Message gain, Message price,
-		@Nullable Message existing) {
+		boolean close, @Nullable Message existing) {
 
 	public Opening {
 		setup = List.copyOf(setup);
 	}
 
 	public List<Message> sentences() {
-		return Stream.of(this.caveat, this.reason, this.gain, this.price).filter((one) -> !one.isEmpty()).toList();
+		return Stream.of(this.caveat, this.reason, this.gain, this.price, Message.of("opening.close").when(this.close))
+			.filter((one) -> !one.isEmpty())
+			.toList();
 	}
 
 	/** The setup as one line of plain text. */

@@ -24,7 +24,10 @@ public record Recovery(List<Automatic> automatic, Message basis, List<Manual> ma
 	public record Automatic(String id, Message failure, Message usually, Message atMost) {
 	}
 
-	public record Manual(Message failure, Message takes, Message helps) {
+	/**
+	 * @param waits how long the repair waits for someone, or {@link Message#NONE}
+	 */
+	public record Manual(Message failure, Message takes, Message waits, Message lost, Message helps) {
 	}
 
 }

@@ -38,14 +38,14 @@ import org.jspecify.annotations.Nullable;
  * @param warnings risks that remain, most serious first
  * @param blockers the reasons that no design is suitable. Empty unless the advice is
  * blocked
- * @param designs the titles of both designs, with the recommended one first
  * @param single whether the cluster is one server without failover
  * @param machines the required hosts
  * @param availability the yearly downtime budget
  * @param rulesVersion hash of the rule files
  * @param generatorVersion the advisor's version
  * @param alternatives options to consider before building the cluster
- * @param comparison both designs on the same rows
+ * @param comparison both designs, or null without automatic failover
+ * @param chart what the machines buy, or null without a cluster to compare with
  * @param facts values that the pages need apart from their sentences
  * @param decision the requirements' verdicts and what to order
  * @param clusterChange what the files do to a running cluster, or null for a new one
@@ -56,9 +56,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record ReportView(@Nullable String design, Message headline, Message summary, Message why, Message advised,
 		List<Tile> tiles, String cluster, CoverPage sheet, List<GivenAnswer> answers, List<Reason> reasons,
-		List<Change> changes, List<Notice> warnings, List<Notice> blockers, List<Message> designs, boolean single,
-		List<Machine> machines, @Nullable Budget availability, String rulesVersion, String generatorVersion,
-		Alternatives alternatives, List<Contrast> comparison, Facts facts, Decision decision,
+		List<Change> changes, List<Notice> warnings, List<Notice> blockers, boolean single, List<Machine> machines,
+		@Nullable Budget availability, String rulesVersion, String generatorVersion, Alternatives alternatives,
+		@Nullable Comparison comparison, @Nullable DowntimeChart chart, Facts facts, Decision decision,
 		@Nullable ClusterChange clusterChange, @Nullable Opening opening, @Nullable DesignReasons designReasons,
 		@Nullable Drawing drawing, @Nullable Recovery recovery, @JsonIgnore Supplier<Details> details) {
 
@@ -69,9 +69,9 @@ public record ReportView(@Nullable String design, Message headline, Message summ
 		changes = List.copyOf(changes);
 		warnings = List.copyOf(warnings);
 		blockers = List.copyOf(blockers);
-		designs = List.copyOf(designs);
+
 		machines = List.copyOf(machines);
-		comparison = List.copyOf(comparison);
+
 	}
 
 	/** Formats answers as a query string. Ids need no escaping. */
@@ -109,11 +109,6 @@ public record ReportView(@Nullable String design, Message headline, Message summ
 	@JsonProperty
 	public List<Chosen> settings() {
 		return this.details.get().settings();
-	}
-
-	@JsonProperty
-	public @Nullable Replay replay() {
-		return this.details.get().replay();
 	}
 
 	@JsonProperty
@@ -155,7 +150,7 @@ public record ReportView(@Nullable String design, Message headline, Message summ
 
 	/** What the first page leaves out. It is only calculated when it is shown. */
 	public record Details(List<Side> sides, List<Size> sizes, Message rebuild, List<Port> ports, List<Chosen> settings,
-			@Nullable Replay replay, @Nullable ClientSettings clientSettings) {
+			@Nullable ClientSettings clientSettings) {
 	}
 
 	/**
@@ -279,15 +274,6 @@ public record ReportView(@Nullable String design, Message headline, Message summ
 
 		public Fix {
 			givesUp = List.copyOf(givesUp);
-		}
-
-	}
-
-	/** One aspect of both designs, with a cell for each of the report's sides. */
-	public record Contrast(Message about, List<Message> cells) {
-
-		public Contrast {
-			cells = List.copyOf(cells);
 		}
 
 	}

@@ -3,6 +3,7 @@ package dev.pghaadvisor.web.files;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -37,6 +38,8 @@ class ManualController {
 	private static final Pattern SHIPPED = Pattern
 		.compile("(?:(?:[.][.]/)+(?:docs|src/lab/records)/)?(?<page>[a-z-]+[.]md(?:#.*)?)|(?:#|images/|https?:).*");
 
+	private static final Pattern SECTION = Pattern.compile("<h3 id=\"([^\"]+)\">(.*?)</h3>");
+
 	/** A part of the side list. */
 	record Group(String id, List<String> pages) {
 	}
@@ -51,6 +54,11 @@ class ManualController {
 		String html = MarkdownPage.html(text(name), ManualController::relink);
 		// The only raw HTML is line breaks, in the tables of the test lab's records.
 		model.addAttribute("prose", html.replace("&lt;br&gt;", "<br>"));
+		Map<String, String> sections = new LinkedHashMap<>();
+		SECTION.matcher(html)
+			.results()
+			.forEach((one) -> sections.put(one.group(1), one.group(2).replaceAll("<[^>]+>", "")));
+		model.addAttribute("sections", sections);
 		Map<String, String> titles = new HashMap<>();
 		for (Group group : GROUPS) {
 			for (String page : group.pages()) {

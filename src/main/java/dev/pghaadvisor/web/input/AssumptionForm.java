@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleConsumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.pghaadvisor.advice.Advisor;
@@ -47,7 +48,10 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 	 * Limits the number of digits and allows a decimal comma. The range is checked
 	 * separately.
 	 */
-	private static final Pattern NUMBER = Pattern.compile("[0-9]{1,6}([.,][0-9]{1,3})?");
+	private static final Pattern NUMBER = Pattern.compile("[0-9]{1,6}([.,][0-9]{1,3})?|[.,][0-9]{1,3}");
+
+	private static final Pattern WITH_UNIT = Pattern
+		.compile("(?i)(.*?)\\h*(?:min(?:utes?|uten|s)?|(h|hours?|std|stunden?))\\.?");
 
 	/** A thousands separator in one country is a decimal point in another. */
 	private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}[.,][0-9]{3}");
@@ -73,7 +77,8 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 					Assumptions.MAX_PER_YEAR, (number) -> perYear.put(event, number)));
 			if (event.people()) {
 				fields.add(reader.field(PREFIX + event.id() + MINUTES, Message.of("assumption.minutes"),
-						usual.minutes(event), event.mostMinutes(), (number) -> minutes.put(event, number)));
+						usual.minutes(event), event.mostMinutes(perYear.getOrDefault(event, usual.perYear(event))),
+						(number) -> minutes.put(event, number)));
 			}
 			if (event.concerns(plan.shape())) {
 				groups.add(new Group(event.title(plan.shape()), event.because(plan.shape()), fields));
@@ -153,28 +158,41 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 			List<String> values = this.query.getOrDefault(name, List.of());
 			String typed = values.isEmpty() ? "" : Printable.seen(values.get(0)).strip();
 			Decimal byDefault = new Decimal(BigDecimal.valueOf(usual)).trimmed();
-			Message hint = Message.of("assumption.range", most, byDefault);
+			boolean time = name.endsWith(MINUTES);
+			Message hint = Message.of(time ? "assumption.range-of-time" : "assumption.range", most, byDefault);
 			if (typed.isEmpty()) {
 				this.canonical &= values.isEmpty();
 				return new FormField(name, name, label, hint, "", Message.NONE);
 			}
-			Message error = error(typed, most);
+			String entered = time ? inMinutes(typed) : typed;
+			Message error = error(entered, most, time);
 			if (!error.isEmpty()) {
 				this.carried.put(name, typed);
 				return new FormField(name, name, label, hint, typed,
 						error.then(Message.of("assumption.until-then", byDefault)));
 			}
-			taker.accept(number(typed));
-			String plain = text(number(typed));
+			taker.accept(number(entered));
+			String plain = text(number(entered));
 			this.carried.put(name, plain);
 			this.canonical &= values.equals(List.of(plain));
 			char point = DecimalFormatSymbols.getInstance(LocaleContextHolder.getLocale()).getDecimalSeparator();
 			return new FormField(name, name, label, hint, plain.replace('.', point), Message.NONE);
 		}
 
-		private static Message error(String typed, int most) {
+		/** Leaves a text as it is if its number is wrong or unclear. */
+		private static String inMinutes(String typed) {
+			Matcher time = WITH_UNIT.matcher(typed);
+			if (!time.matches()) {
+				return typed;
+			}
+			String amount = time.group(1);
+			boolean hours = time.group(2) != null && error(amount, Integer.MAX_VALUE, true).isEmpty();
+			return hours ? text(Math.round(number(amount) * 6000) / 100.0) : amount;
+		}
+
+		private static Message error(String typed, int most, boolean time) {
 			if (!NUMBER.matcher(typed).matches() || number(typed) > most) {
-				return Message.of("assumption.invalid", most);
+				return Message.of(time ? "assumption.invalid-time" : "assumption.invalid", most);
 			}
 			// A link drops leading zeros, so the number must be clear without them.
 			return (AMBIGUOUS.matcher(typed).matches() || AMBIGUOUS.matcher(text(number(typed))).matches())

@@ -27,7 +27,7 @@ record EnteredFields(HostSheet sheet) {
 		Map<String, String> fields = TypedInventory.kept(this.sheet.typed());
 		fields.entrySet().removeIf((field) -> field.getValue().isBlank() || OF_ROWS.matcher(field.getKey()).matches());
 		fields.remove(Built.DESIGN);
-		fields.remove("addresses", "with");
+		fields.remove("addresses", "example");
 		if (fields.isEmpty() && this.sheet.first().isUntouched() && this.sheet.second().isUntouched()) {
 			return fields;
 		}

@@ -28,7 +28,7 @@ record Sharing(MultiValueMap<String, String> typed) {
 	 * Returns whether the report should have examples instead of the user's addresses.
 	 */
 	public boolean withheld() {
-		return "example".equals(this.typed.getFirst(ADDRESSES));
+		return !"with".equals(this.typed.getFirst(ADDRESSES));
 	}
 
 	/** The inputs that a report with example addresses keeps, for hosts.js. */

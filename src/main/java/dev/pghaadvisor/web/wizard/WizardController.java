@@ -108,8 +108,12 @@ class WizardController {
 	}
 
 	@GetMapping(DETAILS)
-	String details(@RequestParam MultiValueMap<String, String> query, Model model) {
-		this.page.fill(Resume.at(DETAILS, this.drafts.ofLink(query)), UnaryOperator.identity(), model);
+	String details(@RequestParam MultiValueMap<String, String> query, Model model, HttpServletResponse response) {
+		Draft draft = this.drafts.ofLink(query);
+		if (!draft.assumptions().wrong().isEmpty()) {
+			response.setStatus(HttpStatus.BAD_REQUEST.value());
+		}
+		this.page.fill(Resume.at(DETAILS, draft), UnaryOperator.identity(), model);
 		return "advice-details";
 	}
 

@@ -28,8 +28,9 @@ class BriefTests {
 
 	@Test
 	void explainsOnlyProgramsThatTheClusterRuns() {
-		assertThat(brief(Map.of("network", "aws")).programs()).extracting(Message::key)
-			.containsExactly("term.patroni", "term.etcd", "term.wal");
+		assertThat(brief(Map.of("network", "aws")).glossary().all()).extracting(Message::key)
+			.contains("term.patroni", "term.etcd", "term.wal")
+			.doesNotContain("term.haproxy", "term.keepalived", "term.vip", "term.pgbouncer", "term.pgbackrest");
 	}
 
 	@Test

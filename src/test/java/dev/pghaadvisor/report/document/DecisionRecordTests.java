@@ -26,8 +26,7 @@ class DecisionRecordTests {
 
 	@Test
 	void statesTheTradeOffAndListsCounterargumentsSeparately() {
-		assertThat(record(WRITER.view(Recommendations.simple()))).contains(said("gain.vip-alone"),
-				said("price.power-loss"));
+		assertThat(record(WRITER.view(Recommendations.simple()))).contains(said("gain.no-proxy"), said("price.later"));
 		Map<String, String> large = Recommendations
 			.answers("criticality=internal&failover-errors=tolerated&workload=large");
 		String record = record(WRITER.view(Recommendations.ADVISOR.consult(large, Map.of())));

@@ -8,9 +8,12 @@ import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.bundle.ClientSettings;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.view.Alternatives;
+import dev.pghaadvisor.report.view.ClientLane;
+import dev.pghaadvisor.report.view.Comparison;
 import dev.pghaadvisor.report.view.CoverPage;
 import dev.pghaadvisor.report.view.Decision;
 import dev.pghaadvisor.report.view.DesignReasons;
+import dev.pghaadvisor.report.view.DowntimeChart;
 import dev.pghaadvisor.report.view.Drawing;
 import dev.pghaadvisor.report.view.Opening;
 import dev.pghaadvisor.report.view.Outage;
@@ -61,7 +64,7 @@ class DocumentsTests {
 	void theHtmlReportUsesTheSameChartStylesAsTheSite() {
 		assertThat(text(WRITER.html(WRITER.view(Recommendations.simple()))))
 			.contains("print-color-adjust: exact", "class=\"sheet rows topics\"")
-			.doesNotContain("class=\"replay\"", existing("In our tests"))
+			.doesNotContain("<script", existing("In our tests"))
 			.contains(">High availability for PostgreSQL</h1>");
 	}
 
@@ -135,14 +138,21 @@ class DocumentsTests {
 				new ReportView.Fix(text, HOSTILE, List.of(text)), "risk", null, false);
 		ReportView.Machine machine = new ReportView.Machine(HOSTILE, HOSTILE, List.of(HOSTILE), HOSTILE);
 		ReportView.Details details = new ReportView.Details(view.sides(), view.sizes(), view.rebuild(), view.ports(),
-				view.settings(), view.replay(), new ClientSettings(List.of(text), List.of(text),
+				view.settings(), new ClientSettings(List.of(text), List.of(text),
 						List.of(new ClientSettings.Driver(HOSTILE, text, HOSTILE, text))));
+		Drawing drawing = new Drawing(List.of(machine), text, true, text, "");
+		Comparison.Card card = new Comparison.Card(text, drawing,
+				List.of(new Comparison.Timeline(new ClientLane(text, List.of()), text, true, text, text)),
+				List.of(text), List.of(text), text, text);
 		return new ReportView(view.design(), text, text, text, text,
 				List.of(new ReportView.Tile(HOSTILE, text, text, text, false)), HOSTILE,
 				new CoverPage(HOSTILE, HOSTILE, HOSTILE, HOSTILE), view.answers(), view.reasons(), view.changes(),
-				List.of(notice), List.of(notice), view.designs(), false, List.of(machine), view.availability(),
-				view.rulesVersion(), view.generatorVersion(), new Alternatives(List.of()),
-				List.of(new ReportView.Contrast(text, List.of(text, text))),
+				List.of(notice), List.of(notice), false, List.of(machine), view.availability(), view.rulesVersion(),
+				view.generatorVersion(), new Alternatives(List.of()),
+				new Comparison(List.of(text), List.of(card, card), 10, null),
+				new DowntimeChart(text,
+						List.of(new DowntimeChart.Bar(text, true, text, text, text, text, text, HOSTILE, HOSTILE)),
+						HOSTILE, text),
 				new ReportView.Facts(HOSTILE, List.of(text), false, 3, Map.of()),
 				new Decision(
 						List.of(new Decision.Verdict(HOSTILE, text, "missed", text, null, notice.fix(),
@@ -150,15 +160,14 @@ class DocumentsTests {
 						view.decision().order(), List.of(text), null, List.of(text), List
 							.of(text),
 						null, List.of(text)),
-				null, new Opening(text, List.of(text), text, text, text, text, text),
+				null, new Opening(text, List.of(text), text, text, text, text, true, text),
 				new DesignReasons(List
 					.of(new DesignReasons.Topic(HOSTILE, text, List.of(new Said(text, true)), List.of(text), true,
 							List.of(new DesignReasons.OtherCluster(new Remedy(text, Map.of(), List.of(text)),
 									new ReportView.Fix(text, HOSTILE, List.of(text)))))),
 						HOSTILE),
-				new Drawing(List.of(machine), text, true, text, ""),
-				new Recovery(List.of(new Recovery.Automatic(HOSTILE, text, text, text)), text,
-						List.of(new Recovery.Manual(text, text, text)), List.of(text)),
+				drawing, new Recovery(List.of(new Recovery.Automatic(HOSTILE, text, text, text)), text,
+						List.of(new Recovery.Manual(text, text, text, text, text)), List.of(text)),
 				() -> details);
 	}
 

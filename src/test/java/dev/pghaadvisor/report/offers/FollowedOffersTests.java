@@ -14,6 +14,7 @@ import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.SeededAnswers;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.report.view.DowntimeChart;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.support.Exhaustive;
@@ -39,6 +40,8 @@ class FollowedOffersTests {
 	private static final Pattern OFFER = Pattern.compile(
 			"(?s)<(?:div class=\"offer[^\"]*\"|li class=\"change\")>.*?(?:</li>|</div>\\s*(?:<p>.*?</p>\\s*)?</div>)");
 
+	private static final Pattern BAR = Pattern.compile("(?s)id=\"option-.*?</tr>");
+
 	private static final Pattern BUTTON = Pattern.compile("name=\"instead\" value=\"([^\"]*)\"");
 
 	private static final Pattern MACHINES = Pattern
@@ -62,7 +65,8 @@ class FollowedOffersTests {
 		Stream<String> known = Stream.of("", "hosts=two&host-failures=two", "hosts=two&sites=two&platform=rhel-9",
 				"rpo=zero&sites=two&design=simple", "hosts=two", "hosts=one&rto=60s",
 				"criticality=revenue&hosts=two&network=routed&team=none", "platform=kubernetes",
-				"read-scaling=now&" + OWN_HOSTS, "host-failures=two&" + OWN_HOSTS);
+				"assume-two-hosts=1&databaseSizeGb=9000", "design=simple", "read-scaling=now&" + OWN_HOSTS,
+				"host-failures=two&" + OWN_HOSTS);
 		Stream<String> seeded = Stream
 			.generate(() -> ReportView.query(SeededAnswers.next(random))
 					+ List.of("", "", "&design=simple", "&design=full").get(random.nextInt(4)))
@@ -84,10 +88,7 @@ class FollowedOffersTests {
 		for (MatchResult offer : OFFER.matcher(page.getResponse().getContentAsString()).results().toList()) {
 			Matcher button = BUTTON.matcher(offer.group());
 			if (button.find()) {
-				List<String> form = new ArrayList<>(List.of("instead", HtmlUtils.htmlUnescape(button.group(1))));
-				before.fields().forEach((name, value) -> form.addAll(List.of(name, value)));
-				Recommendation after = draft(Forms.post(this.mvc, "/advice", form.toArray(String[]::new)))
-					.recommendation();
+				Recommendation after = open(button.group(1), before);
 				String words = HtmlUtils.htmlUnescape(offer.group().replaceAll("<[^>]*>", " "))
 					.replaceAll("[\\s\\h]+", " ");
 				faults(words, before.recommendation(), after)
@@ -95,6 +96,32 @@ class FollowedOffersTests {
 				this.followed++;
 			}
 		}
+		followBars(page, before, query);
+	}
+
+	private void followBars(MvcTestResult page, Draft before, String query) throws IOException {
+		for (MatchResult bar : BAR.matcher(page.getResponse().getContentAsString()).results().toList()) {
+			Matcher button = BUTTON.matcher(bar.group());
+			if (button.find()) {
+				DowntimeChart.Bar opened = DowntimeBars.of(open(button.group(1), before))
+					.bars()
+					.stream()
+					.filter(DowntimeChart.Bar::own)
+					.findFirst()
+					.orElseThrow();
+				String words = HtmlUtils.htmlUnescape(bar.group()).replaceAll("\\h", " ");
+				Stream.of(opened.needs(), opened.outage(), opened.loss(), opened.downtime())
+					.filter((figure) -> !words.contains(">" + figure.english()))
+					.forEach((figure) -> this.wrong.add("Opens " + figure + " in '" + words + "' for " + query));
+				this.followed++;
+			}
+		}
+	}
+
+	private Recommendation open(String offer, Draft before) {
+		List<String> form = new ArrayList<>(List.of("instead", HtmlUtils.htmlUnescape(offer)));
+		before.fields().forEach((name, value) -> form.addAll(List.of(name, value)));
+		return draft(Forms.post(this.mvc, "/advice", form.toArray(String[]::new))).recommendation();
 	}
 
 	private static Draft draft(MvcTestResult page) {

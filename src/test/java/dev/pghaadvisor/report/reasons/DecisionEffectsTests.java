@@ -19,9 +19,9 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.report.ReportWriter;
+import dev.pghaadvisor.report.view.Comparison;
 import dev.pghaadvisor.report.view.DesignReasons.Topic;
 import dev.pghaadvisor.support.Exhaustive;
-import dev.pghaadvisor.support.Sentences;
 import dev.pghaadvisor.support.Sweep;
 import dev.pghaadvisor.support.Worded;
 import dev.pghaadvisor.text.Message;
@@ -89,8 +89,7 @@ class DecisionEffectsTests {
 		});
 		if (before.advice().design() != after.advice().design()) {
 			this.seen.add("design");
-			assertThat(rows(after).stream().filter(Topic::decides).map(Topic::follows).toList()).as(change)
-				.isNotEqualTo(rows(before).stream().filter(Topic::decides).map(Topic::follows).toList());
+			assertThat(RuleReasons.behindVerdict(after)).as(change).isNotEqualTo(RuleReasons.behindVerdict(before));
 		}
 	}
 
@@ -104,18 +103,15 @@ class DecisionEffectsTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			criticality=internal&rpo=zero            | 1 | {row.replication.no-loss-allowed} | false
-			criticality=business&rpo=seconds         | 1 | {row.replication.our-default} | false
-			criticality=business                     | 1 | {row.replication.our-default} | false
-			criticality=business                     | 0 | cost more than running a proxy | true
-			network=routed                           | 4 | {row.machines.haproxy-subnet} | true
-			criticality=business                     | 1 | {row.replication.always}       | false
-			sites=two                                | 3 | {row.sites.server} | false
-			network=aws&rto=45s                      | 1 | without HAProxy                | true
-			drivers=multi-host                       | 2 | Multi-host drivers             | true
+			criticality=internal&rpo=zero            | sla | {row.replication.no-loss-allowed} | false
+			criticality=business&rpo=seconds         | sla | {row.replication.our-default} | false
+			criticality=business                     | sla | {row.replication.our-default} | false
+			network=routed                           | environment | {row.machines.haproxy-subnet} | true
+			criticality=business                     | sla | {row.replication.always}       | false
+			sites=two                                | failure-tolerance | {row.sites.server} | false
 			""")
-	void aRowSaysWhatItsAnswersDid(String query, int row, @Worded String effect, boolean decides) {
-		Topic topic = rows(consult(query)).get(row);
+	void aRowSaysWhatItsAnswersDid(String query, String row, @Worded String effect, boolean decides) {
+		Topic topic = rows(consult(query)).stream().filter((one) -> one.id().equals(row)).findFirst().orElseThrow();
 		assertThat(topic.consequence()).contains(effect);
 		assertThat(topic.decides()).isEqualTo(decides);
 	}
@@ -149,11 +145,12 @@ class DecisionEffectsTests {
 						Map.of("design", advice.advice().design().other().id()));
 				assertThat(column(advice, 1)).as(advice.given().toString()).isEqualTo(column(linked, 0));
 			});
-		assertThat(Sentences.english(WRITER.view(consult("network=routed")).designs())).hasSize(1);
+
 	}
 
-	private static List<String> column(Recommendation advice, int design) {
-		return Contrasts.of(advice).stream().map((row) -> Sentences.english(row.cells()).get(design)).toList();
+	private static List<Object> column(Recommendation advice, int design) {
+		Comparison.Card card = DesignCards.of(advice).cards().get(design);
+		return List.of(card.title(), card.drawing(), card.timelines(), card.gains(), card.costs());
 	}
 
 	@Test
@@ -172,8 +169,6 @@ class DecisionEffectsTests {
 
 	@Test
 	void aClaimNamesItsConditions() {
-		assertThat(WRITER.view(consult("drivers=multi-host")).opening().toString()).doesNotContain("measured");
-		assertThat(WRITER.view(consult("platform=ubuntu-24")).opening().toString()).contains("measured on Debian 13");
 		assertThat(consult("hosts=two&rto=hour&backups=own").requirements())
 			.anyMatch((one) -> one.reason().english().contains(said("verdict.rto.office-hours")));
 	}

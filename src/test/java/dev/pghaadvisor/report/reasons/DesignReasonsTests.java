@@ -65,10 +65,11 @@ class DesignReasonsTests {
 		String answers = advice.given().toString();
 		List<Topic> topics = view.designReasons().topics();
 
-		assertThat(topics).as(answers).hasSize(5).allMatch((topic) -> !topic.follows().isEmpty());
+		assertThat(topics).as(answers).isNotEmpty().allMatch((topic) -> topic.decides() || !topic.follows().isEmpty());
 		if (view.opening().caveat().isEmpty()) {
 			assertThat(view.opening().title().english().contains("HAProxy")).as(answers).isNotEqualTo(view.single());
-			assertThat(view.opening().toString().split("(?<=[.]) ")).as(answers).hasSize(3);
+			assertThat(view.opening().toString().split("(?<=[.]) ")).as(answers)
+				.hasSize(view.opening().close() ? 4 : 3);
 		}
 		Finding deciding = new Arguments(advice.advice()).deciding().orElse(null);
 		assertThat(topics).as(answers).filteredOn(Topic::decides).hasSize((deciding != null) ? 1 : 0);
@@ -82,17 +83,18 @@ class DesignReasonsTests {
 			assertThat(view.opening().reason().key()).as(answers)
 				.isIn("rule." + deciding.rule() + ".lead", "reason." + deciding.rule(), view.single() ? "" : "none");
 		}
-		checkOffer(advice, view.decision().other());
+		if (view.opening().close()) {
+			checkOffer(advice, view.decision().other());
+		}
 	}
 
 	private static void checkOffer(Recommendation advice, Decision.OtherDesign other) {
-		if (other != null && other.asGood() != null) {
-			Map<String, String> answers = new HashMap<>(Recommendations.answers(other.query()));
-			String design = answers.remove("design");
-			Recommendation then = ADVISOR.consult(answers, Map.of("design", design));
-			assertThat(then.plan().shape().design().id()).as(other.query()).isEqualTo(design);
-			assertThat(unmet(then)).as(other.query()).isSubsetOf(unmet(advice));
-		}
+		Map<String, String> answers = new HashMap<>(Recommendations.answers(other.query()));
+		String design = answers.remove("design");
+		Recommendation then = ADVISOR.consult(answers, Map.of("design", design));
+		assertThat(then.plan().shape().design().id()).as(other.query()).isEqualTo(design);
+		assertThat(unmet(then)).as(other.query()).isSubsetOf(unmet(advice));
+		assertThat(then.summary().machines()).as(other.query()).isEqualTo(advice.summary().machines());
 	}
 
 	private static List<String> unmet(Recommendation advice) {
@@ -100,13 +102,12 @@ class DesignReasonsTests {
 	}
 
 	@Test
-	void theDefaultsGetTheirReasonAMeasuredGainAndThePrice() {
-		ReportView view = view("");
-		assertThat(view.opening().toString())
-			.matches("Your business depends .* after \\d+–\\d+ s with HAProxy, instead of \\d+–\\d+ s .*"
-					+ "no extra machine.*");
-		assertThat(view.decision().other().asGood()).hasToString(said("decision.as-good"));
-		assertThat(view("read-scaling=planned").decision().other().asGood()).isNull();
+	void theDefaultsGetTheirReasonWithoutFiguresAndAreCalledClose() {
+		assertThat(view("").opening().toString()).startsWith("Your business depends")
+			.endsWith(said("gain.ends") + " " + said("price.no-faster") + " " + said("opening.close"))
+			.doesNotContainPattern("\\d");
+		assertThat(view("read-scaling=planned").opening().close()).isFalse();
+		assertThat(view("read-scaling=now").opening().close()).isFalse();
 	}
 
 	@Test
@@ -126,8 +127,13 @@ class DesignReasonsTests {
 
 	@Test
 	void onlyTheUsersOwnAnswersAreUnmarked() {
-		assertThat(view("rpo=zero&availability=not-sure").designReasons().topics().get(1).said())
-			.isEqualTo("99.9% availability (assumed) · Outages under 60 s (assumed) · No lost data");
+		assertThat(view("rpo=zero&availability=not-sure").designReasons()
+			.topics()
+			.stream()
+			.filter((topic) -> topic.id().equals("sla"))
+			.findFirst()
+			.orElseThrow()
+			.said()).isEqualTo("99.9% availability (assumed) · Outages under 60 s (assumed) · No lost data");
 	}
 
 	@Test
@@ -143,11 +149,10 @@ class DesignReasonsTests {
 		Advisor own = new Advisor(RuleBook.load(folder, List.of()), Measurements.of(Map.of()));
 		ReportView view = new ReportWriter(own).view(own.consult(Map.of("storage", "san"), Map.of()));
 		assertThat(view.opening().reason()).hasToString("Our standard puts HAProxy in front of a SAN.");
-		Topic environment = view.designReasons().topics().get(4);
+		Topic environment = view.designReasons().topics().getLast();
 		assertThat(environment.said()).contains("What storage do the database hosts have? SAN");
-		assertThat(environment.consequence() + environment.label())
-			.startsWith("Our standard puts HAProxy in front of a SAN.")
-			.endsWith(said("stance.decides"));
+		assertThat(view.comparison().cards().getFirst().because())
+			.hasToString("Our standard puts HAProxy in front of a SAN.");
 		assertThat(environment.decides()).isTrue();
 	}
 

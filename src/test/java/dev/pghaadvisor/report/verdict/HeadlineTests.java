@@ -88,8 +88,6 @@ class HeadlineTests {
 					.isEqualTo(one.advice().answers().isAsked("rto"));
 				assertThat(tile.kept()).isEqualTo(scored ? kept : null);
 				assertThat(rules(one).contains("rto-not-met")).isEqualTo(scored && !kept);
-				assertThat(Sentences.english(view.comparison().get(0).cells()).get(0))
-					.endsWith("at most " + bound + " s");
 				assertThat(view.sizes()).filteredOn(ReportView.Size::recommended)
 					.singleElement()
 					.satisfies((size) -> assertThat(size.outage().english()).endsWith("at most " + bound + " s"));
@@ -158,7 +156,7 @@ class HeadlineTests {
 			assertThat(view.headline().english()).endsWith(": no automatic failover");
 			assertThat(tile(view, "Write outage").value().english()).startsWith("until ");
 			assertThat(new Brief(view).whenTheLeaderDies().english()).doesNotContainPattern("\\d s");
-			assertThat(view.comparison()).isEmpty();
+			assertThat(view.comparison()).isNull();
 		});
 		ReportView distant = WRITER
 			.view(ADVISOR.consult(Map.of("criticality", "revenue", "sites", "distant", "hosts", "two"), Map.of()));
@@ -189,12 +187,8 @@ class HeadlineTests {
 	}
 
 	@Test
-	void bothDesignsAreComparedOnTheSameRows() {
+	void neitherDesignSurvivesTwoOfThreeHosts() {
 		ReportView view = WRITER.view(ADVISOR.consult(Map.of("criticality", "revenue", "hosts", "three"), Map.of()));
-		assertThat(view.comparison()).extracting((each) -> each.about().english())
-			.containsExactly(said("tile.outage"), said("contrast.waiting"), said("contrast.other-host"),
-					said("contrast.operate"));
-		assertThat(view.comparison()).allSatisfy((row) -> assertThat(Sentences.english(row.cells())).hasSize(2));
 		assertThat(view.sides()).allSatisfy((side) -> assertThat(Sentences.english(side.doesNotSurvive()))
 			.anyMatch((failure) -> failure.equals(said("stops.any-two"))));
 	}
@@ -203,10 +197,9 @@ class HeadlineTests {
 	void withOneReplicaReadsFallBackOrTheReportSaysThatTheyStop() {
 		Map<String, String> answers = Map.of("hosts", "two-and-witness", "read-scaling", "now");
 		assertThat(WRITER.view(ADVISOR.consult(Recommendations.bare(answers), Map.of())).toString())
-			.contains(said("contrast.reads.stop"))
-			.doesNotContainIgnoringCase(existing("continue during a failover"));
-		assertThat(WRITER.view(ADVISOR.consult(answers, Map.of())).toString())
-			.contains(said("contrast.reads.fall-back"));
+			.contains(said("card.reads.stop"))
+			.doesNotContainIgnoringCase(existing("even during a failover"));
+		assertThat(WRITER.view(ADVISOR.consult(answers, Map.of())).toString()).contains(said("card.reads.fall-back"));
 	}
 
 	@Test
@@ -214,8 +207,9 @@ class HeadlineTests {
 		ADVISOR.ruleBook().presets().forEach((preset) -> {
 			Map<String, byte[]> documents = WRITER.documents(ADVISOR.consult(preset.answers(), Map.of()));
 			assertThat(new String(documents.get("report.md"), StandardCharsets.UTF_8))
-				.containsSubsequence("# High availability", "HAProxy\n", "    Applications", "## What to order",
-						"## Why this design", "## Risks", "## With and without HAProxy", "## Next steps")
+				.containsSubsequence("# High availability", "HAProxy\n", "    Applications", "## Simple or full?",
+						"## What the machines buy", "## What to order", "## Why this design", "## When something fails",
+						"## Risks", "## Next steps", "## Terms")
 				.doesNotContain("## Settings");
 			assertThat(new String(documents.get("report-details.md"), StandardCharsets.UTF_8))
 				.containsSubsequence("## Machines", "Example address", "## Ports", "## Settings");

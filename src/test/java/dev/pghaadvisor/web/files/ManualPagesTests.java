@@ -129,4 +129,10 @@ class ManualPagesTests {
 			.contains(pages().stream().skip(1).map((page) -> "href=\"/manual/" + page.getFileName()).toList());
 	}
 
+	@Test
+	void theSideListHasTheSectionsOfTheOpenPage() {
+		assertThat(this.mvc.get().uri("/manual/forecast.md")).bodyText()
+			.contains("<a href=\"#hardware\">Hardware</a>", "<h3 id=\"hardware\">");
+	}
+
 }

@@ -82,6 +82,24 @@ class AssumptionFormTests {
 		assertThat(of(form.carried()).canonical()).isTrue();
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			value = { "30 min | 30", "30min | 30", "2 h | 120", "1,5 Std. | 90", ".5 h | 30", ".5 | 0.5" })
+	void aTimeCanHaveAUnit(String typed, String minutes) {
+		assertThat(of(Map.of("assume-mistake-minutes", typed)).carried())
+			.containsExactly(Map.entry("assume-mistake-minutes", minutes));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, 200 h, 10080", "1, h, 10080", "1, 2 days, 10080", "365, 25 h, 1440" })
+	void aTimeThatIsTooLongOrUnclearGetsItsLimit(String perYear, String typed, int most) {
+		assertThat(of(Map.of("assume-mistake", perYear, "assume-mistake-minutes", typed)).wrong()).singleElement()
+			.satisfies((field) -> {
+				assertThat(field.value()).isEqualTo(typed);
+				assertThat(field.error().english()).contains("from 0 to " + most + " minutes");
+			});
+	}
+
 	@Test
 	void aLinkWithADuplicateParameterIsNotCanonical() {
 		MultiValueMap<String, String> query = new LinkedMultiValueMap<>();

@@ -99,10 +99,10 @@ class AdvicePageTests {
 			.contains("Change the assumptions", said("tabs.estimate-leaves-out"))
 			.contains("about 3½\u00a0hours", "name=\"assume-restore-minutes\"", "name=\"assume-site\"")
 			.doesNotContain("Restore the defaults", "<details open=\"open\">", "assume-crash=");
-		assertThat(this.mvc.get().uri("/advice?assume-mistake-minutes=1200")).hasStatusOk()
+		assertThat(this.mvc.get().uri("/advice/details?assume-mistake-minutes=1200")).hasStatusOk()
 			.bodyText()
 			.contains(said("tabs.estimate-leaves-out"), "Restore the defaults", "10\u00a0h", "value=\"1200\"",
-					"/advisor?assume-mistake-minutes=1200");
+					"/advice?assume-mistake-minutes=1200", "action=\"/advice/details#availability\"");
 	}
 
 	@Test
@@ -123,14 +123,16 @@ class AdvicePageTests {
 
 	@Test
 	void aGermanFieldHasADecimalCommaLikeItsHint() {
-		assertThat(this.mvc.get().uri("/advice?assume-crash=0.05").header("Accept-Language", "de")).bodyText()
+		assertThat(this.mvc.get().uri("/advice/details?assume-crash=0.05").header("Accept-Language", "de")).bodyText()
 			.containsPattern("id=\"assume-crash\"[^>]* value=\"0,05\"");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "-1", "367", "often", "<script>alert(1)</script>" })
 	void showsTheValidRangeNextToAnInvalidAssumption(String typed) {
-		MvcTestResult result = this.mvc.get().uri("/advice?assume-crash={typed}&assume-mistake=3", typed).exchange();
+		MvcTestResult result = this.mvc.get()
+			.uri("/advice/details?assume-crash={typed}&assume-mistake=3", typed)
+			.exchange();
 		assertThat(result).hasStatus(400);
 		assertThat(result).bodyText()
 			.contains("One number is invalid", "href=\"#assume-crash\"", "id=\"assume-crash-error\"",
@@ -182,7 +184,7 @@ class AdvicePageTests {
 			.doesNotContain("href=\"/advice/details");
 		assertThat(withHosts("/advice/details")).hasStatusOk()
 			.bodyText()
-			.contains(">10.8.0.12</td>", "value=\"10.8.0.12\"", "name=\"addresses\" value=\"example\"",
+			.contains(">10.8.0.12</td>", "value=\"10.8.0.12\"", "name=\"addresses\" value=\"with\"",
 					"name=\"assume-crash\" value=\"5\"")
 			.doesNotContainPattern("(href|action)=\"[^\"]*10[.]8[.]");
 	}
@@ -198,7 +200,7 @@ class AdvicePageTests {
 		}
 		return request.param("vip", "10.8.0.100/24")
 			.param("backups", "own")
-			.param("addresses", "example")
+			.param("addresses", "with")
 			.param("assume-crash", "5")
 			.exchange();
 	}

@@ -137,8 +137,7 @@ class SafeDefaultsTests {
 			.getResponse()
 			.getHeader(HttpHeaders.LOCATION);
 		assertThat(this.mvc.get().uri(report)).bodyText()
-			.containsSubsequence("id=\"verdict\"", "<details class=\"grave\">", "You have no backups",
-					"id=\"why-this\"");
+			.containsSubsequence("id=\"verdict\"", "<details class=\"grave\">", "You have no backups");
 		assertThat(this.mvc.get().uri(report + "/bundle.zip")).hasStatusOk();
 	}
 

@@ -212,7 +212,7 @@ class WizardPagesTests {
 	@Test
 	void oneButtonTakesTheOtherDesignWhereItIsPossible() {
 		assertThat(this.mvc.get().uri("/advice")).bodyText()
-			.contains(said("decision.as-good"), "value=\"/advice?design=simple\"");
+			.contains(said("opening.close"), "value=\"/advice?design=simple\"");
 		assertThat(this.mvc.get().uri("/advice?design=simple")).bodyText()
 			.contains(said("opening.chosen.simple"), "name=\"design\" value=\"simple\"")
 			.doesNotContain("was ignored");

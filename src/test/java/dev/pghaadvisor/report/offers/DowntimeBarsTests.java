@@ -1,0 +1,58 @@
+package dev.pghaadvisor.report.offers;
+
+import java.util.List;
+import java.util.Map;
+
+import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.report.view.DowntimeChart;
+import dev.pghaadvisor.support.Sentences;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Checks which clusters the chart compares. FollowedOffersTests opens each of them. */
+class DowntimeBarsTests {
+
+	@Test
+	void theDefaultsAdmitThatOneServerWithAPagerHasLessDowntime() {
+		DowntimeChart chart = chart("");
+		assertThat(titles(chart)).containsExactly("option.hosts.one", "option.this-cluster", "option.server-on-call",
+				"option.sites.three", "option.team.pager");
+		assertThat(chart.lead().english()).contains(Sentences.said("chart.server-fits", "99.9"));
+		assertThat(chart.bars().getFirst().outage().english()).endsWith("once in 5 years");
+		assertThat(chart.bars().getLast().needs().key()).isEqualTo("chart.and-staff");
+	}
+
+	@Test
+	void oneServerIsOnlySaidToFitATargetThatItMeets() {
+		assertThat(chart("availability=99.95").lead().key()).isEqualTo("chart.gain");
+		assertThat(chart("availability=99.95").bars().getFirst().misses().key()).isEqualTo("trade.requirement");
+	}
+
+	@Test
+	void anUpgradeThatTheFilesLackGetsNoBar() {
+		assertThat(titles(chart("monitoring=none"))).contains("option.monitoring.prometheus");
+		assertThat(titles(chart("monitoring=none&platform=rhel-9"))).doesNotContain("option.monitoring.prometheus");
+	}
+
+	@Test
+	void oneServerIsComparedWithACluster() {
+		assertThat(titles(chart("hosts=one"))).containsSubsequence("option.this-setup", "option.hosts.eight-or-more");
+	}
+
+	@Test
+	void aClusterWithNothingToImproveShowsWhatItsStaffBuys() {
+		assertThat(titles(chart("team=dba-on-call&sites=three&host-failures=two")))
+			.containsExactlyInAnyOrder("option.hosts.one", "option.team.generalist", "option.this-cluster")
+			.endsWith("option.this-cluster");
+	}
+
+	private static List<String> titles(DowntimeChart chart) {
+		return chart.bars().stream().map((bar) -> bar.title().key()).toList();
+	}
+
+	private static DowntimeChart chart(String query) {
+		return DowntimeBars.of(Recommendations.ADVISOR.consult(Recommendations.answers(query), Map.of()));
+	}
+
+}

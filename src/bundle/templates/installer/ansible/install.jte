@@ -104,7 +104,7 @@ if [ -n "$missing" ]; then
 	changed=yes
 fi
 # Keeps apt upgrade from replacing the cluster's programs.
-@template.system.packages.hold(platform = host.view().platform())${""}
+@template.system.packages.hold(shape = host.view().plan().shape())${""}
 @for(String user : host.users())
 id -u ${user} >/dev/null || die "the packages did not create the user ${user}"
 @endfor

@@ -140,14 +140,14 @@ ${cluster.byHost("installer/script/packages")}
 hold_packages() {
 @if(el)
 	dnf install -y python3-dnf-plugin-versionlock
-	held=$(rpm -qa --qf '%{NAME}\n' | grep -Ex '${cluster.platform().heldPackages()}')
+	held=$(rpm -qa --qf '%{NAME}\n' | grep -Ex '${cluster.plan().shape().heldPackages()}')
 	# A lock names one version, so an update needs a new one.
 	echo "$held" | xargs dnf -q versionlock delete
 	echo "$held" | xargs dnf -q versionlock add
 	# Without this file, an update of Patroni's RPM restarts Patroni (pgdg-rpms, patroni.spec).
 	! runs_here patroni || touch /etc/patroni/no-restart-on-upgrade
 @else
-	@template.system.packages.hold(platform = cluster.platform())${""}
+	@template.system.packages.hold(shape = cluster.plan().shape())${""}
 @endif
 }
 

@@ -26,7 +26,8 @@ final class PlayValues {
 		Map<String, Object> values = new LinkedHashMap<>();
 		values.put("platform_title", platform.title());
 		values.put("adds_pgdg", platform.source() == Platform.Source.PGDG);
-		values.put("hold_command", Templates.render("system/packages/hold", Map.of("platform", platform)).strip());
+		values.put("hold_command",
+				Templates.render("system/packages/hold", Map.of("shape", cluster.plan().shape())).strip());
 		values.put("ansible",
 				ordered("oldest", platform.oldestAnsible(cluster.tls()), "preferred", platform.supportedAnsible()));
 		values.put("database", cluster.database());

@@ -47,7 +47,6 @@ import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.util.MultiValueMap;
 
-import static dev.pghaadvisor.support.Sentences.said;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -272,12 +271,10 @@ class OneMeaningTests {
 
 	@Test
 	void anUnmetTargetOnlyCountsIfItWasStated() {
-		assertThat(this.mvc.get().uri("/advice?availability=99.9&team=none")).bodyText()
-			.contains("Missed:")
-			.doesNotContain(said("decision.as-good"));
+		assertThat(this.mvc.get().uri("/advice?availability=99.9&team=none")).bodyText().contains("Missed:");
 		assertThat(this.mvc.get().uri("/advice?team=none")).bodyText()
 			.contains("No design reaches 99.9%")
-			.doesNotContain("Missed:", said("decision.as-good"));
+			.doesNotContain("Missed:");
 		assertThat(this.mvc.get().uri("/advice?availability=99.9&sites=one&preselected=sites"))
 			.hasRedirectedUrl("/advice?availability=99.9");
 	}

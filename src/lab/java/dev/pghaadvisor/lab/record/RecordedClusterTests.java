@@ -106,9 +106,11 @@ class RecordedClusterTests {
 		RECORDINGS.forEach((file, evidence) -> {
 			RecordedCluster named = RecordedCluster.of(file.replace(".json", ""));
 			// Older recordings can lack answers that were added later. The first
-			// recordings also had no TLS.
+			// recordings also had no TLS. A preset's target can change without its
+			// cluster.
 			assertThat(evidence.options().entrySet()).as(file)
-				.allMatch((option) -> option.equals(PLAIN) || named.options().entrySet().contains(option));
+				.allMatch((option) -> option.equals(PLAIN) || option.getKey().equals("availability")
+						|| named.options().entrySet().contains(option));
 			assertThat(evidence.altered()).as(file).isEqualTo(named.altered());
 		});
 	}

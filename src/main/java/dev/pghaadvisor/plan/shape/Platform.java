@@ -225,17 +225,6 @@ public record Platform(Distribution distribution, int postgresql, Source source,
 		return etcdApi() == EtcdApi.V3 && !has("patroni", "4.0.8");
 	}
 
-	/**
-	 * An extended regular expression for the packages that an ordinary update must leave
-	 * alone: the cluster's programs, and PostgreSQL's extensions.
-	 */
-	public String heldPackages() {
-		String everywhere = "timescaledb.*|haproxy|keepalived|pgbouncer|pgbackrest";
-		return enterpriseLinux()
-				? "patroni(-etcd)?|postgresql%1$d(-.*)?|.*_%1$d(-.*)?|etcd|%2$s".formatted(this.postgresql, everywhere)
-				: "patroni|postgresql-[0-9].*|etcd-server|" + everywhere;
-	}
-
 	/** Patroni 4.0 added {@code synchronous_mode: quorum}. */
 	public boolean hasQuorumCommit() {
 		return has("patroni", "4.0");

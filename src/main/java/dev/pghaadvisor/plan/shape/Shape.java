@@ -242,4 +242,16 @@ public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placemen
 				AddOns.Backups.NONE, this.addOns.monitoring(), this.addOns.reporting()));
 	}
 
+	/**
+	 * An extended regular expression for the packages that an ordinary update must leave
+	 * alone: the cluster's programs, and PostgreSQL's extensions.
+	 */
+	public String heldPackages() {
+		String database = this.platform.enterpriseLinux()
+				? "patroni(-etcd)?|postgresql%1$d(-.*)?|.*_%1$d(-.*)?|etcd".formatted(this.platform.postgresql())
+				: "patroni|postgresql-[0-9].*|etcd-server";
+		return database + "|timescaledb.*|haproxy|keepalived" + (this.addOns.pooled() ? "|pgbouncer" : "")
+				+ (this.addOns.backedUp() ? "|pgbackrest" : "");
+	}
+
 }

@@ -30,7 +30,7 @@ class PackagesTests {
 		assertThat(Packages.warnings(Platform.DEBIAN_13)).isEmpty();
 		assertThat(Packages.warnings(Platform.of("ubuntu-24"))).singleElement()
 			.satisfies((warning) -> assertThat(warning.because().english()).contains(
-					"packages (Patroni 4.1, etcd 3.4, Keepalived 2.2)", "weren't tested (PostgreSQL 16, HAProxy 2.8)"));
+					"packages (etcd 3.4, Keepalived 2.2)", "weren't tested (PostgreSQL 16, Patroni 5.0, HAProxy 2.8)"));
 	}
 
 	@Test

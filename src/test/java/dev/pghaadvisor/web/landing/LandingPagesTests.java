@@ -144,7 +144,7 @@ class LandingPagesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "answers", "- a", "answers: {workload: [small]}", "answers: &a {x: *a}", "\u0000",
-			"inventory: {}", "answers: {}\ninventroy: {}", "answers: {}\n---\nanswers: {}",
+			"files: full", "answers: {}\ninventroy: {}", "answers: {}\n---\nanswers: {}",
 			"answers: !!java.net.URL [x]" })
 	void rejectsInvalidFilesWithTheErrorPosition(String file) {
 		assertThat(load(file.getBytes())).hasStatus(400)

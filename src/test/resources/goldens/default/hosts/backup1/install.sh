@@ -100,7 +100,7 @@ if [ -n "$missing" ]; then
 	changed=yes
 fi
 # Keeps apt upgrade from replacing the cluster's programs.
-dpkg --get-selections | awk '$2 == "install" && $1 ~ /^(patroni|postgresql-[0-9].*|etcd-server|timescaledb.*|haproxy|keepalived|pgbouncer|pgbackrest)$/ { print $1 }' | xargs -r apt-mark hold
+dpkg --get-selections | awk '$2 == "install" && $1 ~ /^(patroni|postgresql-[0-9].*|etcd-server|timescaledb.*|haproxy|keepalived|pgbackrest)$/ { print $1 }' | xargs -r apt-mark hold
 id -u prometheus >/dev/null || die "the packages did not create the user prometheus"
 id -u postgres >/dev/null || die "the packages did not create the user postgres"
 

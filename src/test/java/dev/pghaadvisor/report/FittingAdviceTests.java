@@ -24,7 +24,8 @@ class FittingAdviceTests {
 
 	@ParameterizedTest
 	@CsvSource({ "criticality=business, simple", "criticality=mission-critical&availability=99.99, simple",
-			"criticality=internal&availability=99.95, simple", "read-scaling=now, full", "routing=advanced, full" })
+			"criticality=internal&availability=99.95, simple", "read-scaling=planned, simple",
+			"criticality=lab&read-scaling=planned, simple", "read-scaling=now, full", "routing=advanced, full" })
 	void anHourAndBrokenConnectionsGetTheSimpleDesign(String query, String design) {
 		assertThat(view("rto=hour&failover-errors=tolerated&" + query).design()).isEqualTo(design);
 	}

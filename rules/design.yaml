@@ -24,7 +24,7 @@
   when: { routing: [advanced] }
   then: { require: full }
   lead: You want to control traffic, and that takes a proxy.
-  because: You need a proxy to limit connections per client address, or to split reads and writes by port. For per-role limits, PostgreSQL is enough (ALTER ROLE with CONNECTION LIMIT).
+  because: HAProxy queues the connections above its limit, and has separate ports for reads and writes. For per-role limits, PostgreSQL is enough (ALTER ROLE with CONNECTION LIMIT).
   sources: [article, haproxy]
 - id: intolerant-clients-get-full
   when: { failover-errors: [not-tolerated] }

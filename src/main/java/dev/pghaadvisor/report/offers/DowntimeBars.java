@@ -113,14 +113,17 @@ public final class DowntimeBars {
 			return Message.of(this.own.shape().single() ? "option.this-setup" : "option.this-cluster");
 		}
 		Map.Entry<String, String> answer = change.entrySet().iterator().next();
-		return Message.of("option." + answer.getKey() + "." + answer.getValue());
+		Message title = Message.of("option." + answer.getKey() + "." + answer.getValue());
+		// A backup host can also vote, which turns two servers into a cluster.
+		boolean becomesCluster = this.own.shape().single() && !option.cluster().nodes().single();
+		return (becomesCluster && !answer.getKey().equals("hosts")) ? Message.of("option.as-cluster", title) : title;
 	}
 
 	private static Message outage(Assessment cluster) {
 		if (cluster.shape().single()) {
 			return Message.of("chart.about", Durations.roughly(cluster.repair(Event.TWO_HOSTS).minutes()));
 		}
-		return cluster.outage().lost().unbounded() ? cluster.outage().words()
+		return cluster.outage().lost().unbounded() ? Message.of("chart.until-replaced")
 				: Message.of("tile.about", cluster.outage().typical());
 	}
 

@@ -30,6 +30,18 @@ class DowntimeBarsTests {
 	}
 
 	@Test
+	void anUpgradeThatAlsoBringsAFailoverIsCalledACluster() {
+		assertThat(titles(chart("hosts=two&backups=none"))).contains("option.as-cluster")
+			.doesNotContain("option.backups.host");
+	}
+
+	@Test
+	void oneServerAlsoNamesWhatTheClusterMisses() {
+		assertThat(chart("availability=99.999").bars().getFirst().misses().english())
+			.contains(Sentences.said("requirement.availability"));
+	}
+
+	@Test
 	void anUpgradeThatTheFilesLackGetsNoBar() {
 		assertThat(titles(chart("monitoring=none"))).contains("option.monitoring.prometheus");
 		assertThat(titles(chart("monitoring=none&platform=rhel-9"))).doesNotContain("option.monitoring.prometheus");

@@ -179,6 +179,10 @@ public abstract class BrowserTest {
 	/** Creates a report from the form's current values. */
 	protected static void create(Page page) {
 		enterHosts(page);
+		shareOwnAddresses(page);
+	}
+
+	protected static void shareOwnAddresses(Page page) {
 		unfold(page, "#sharing");
 		if (page.isVisible("#addresses-mine")) {
 			page.check("#addresses-mine");

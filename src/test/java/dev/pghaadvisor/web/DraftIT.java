@@ -134,17 +134,20 @@ class DraftIT extends BrowserTest {
 
 	private static void assumeFullDisks(Page page) {
 		page.click("#details > *");
+		page.click(".chips [href='#year']");
 		unfold(page, ".assume details");
 		page.fill("#assume-disk-full", "2");
 		page.getByText("Recalculate").click();
+		page.waitForLoadState();
+		page.click(".step > *");
 	}
 
 	private static void takeTheSimpleDesign(Page page) {
-		page.click("#either .fix, #other-design .fix");
+		page.click("#other-design .fix");
 	}
 
 	private static void startFromAReport(Page page) {
-		shareFromHere(page);
+		shareOwnAddresses(page);
 		revise(page);
 	}
 

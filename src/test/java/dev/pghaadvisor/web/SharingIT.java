@@ -2,7 +2,9 @@ package dev.pghaadvisor.web;
 
 import java.util.List;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.WaitForSelectorState;
 import com.microsoft.playwright.Route;
 import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
@@ -110,8 +112,8 @@ class SharingIT extends BrowserTest {
 		page.fill("#hosts-0-address", "10.8.0.11");
 		page.click("#share");
 		assertThat(page.innerText("#sharing")).contains("Example addresses").doesNotContain("My addresses");
-		page.click("#create");
-		page.locator("#hosts-1-address-error").waitFor();
+		page.press("#hosts-0-address", "Enter");
+		page.locator("#addresses-mine").waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.ATTACHED));
 		unfold(page, "#sharing");
 		assertThat(page.innerText("#sharing")).contains("My addresses").doesNotContain("My entries");
 	}

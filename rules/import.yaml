@@ -8,8 +8,8 @@ questions:
     why: The bundle can copy it while it is in use, and its version and system decide how.
     options:
       - { id: none, label: "No", meaning: "The cluster starts empty." }
-      - { id: same, label: "Yes, same version and OS", meaning: "It runs the same PostgreSQL version and distribution release as the new hosts." }
-      - { id: other, label: "Yes, on another system", meaning: "It runs an older PostgreSQL version or another operating system." }
+      - { id: same, label: "Yes, same version and OS", meaning: "Its PostgreSQL and OS release match the new hosts." }
+      - { id: other, label: "Yes, on another system", meaning: "It has an older PostgreSQL or another OS." }
       - { id: managed, label: "Yes, a managed service", meaning: "A provider runs it, and you have no superuser." }
     default: none
     not-sure: { option: other, because: "The playbook checks the source and chooses the method." }

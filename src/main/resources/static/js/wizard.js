@@ -15,8 +15,8 @@
   // An update can start after a click on a button, whose address htmx would then use instead of the form's.
   on('configRequest', ({ detail }) => { detail.path = detail.elt.getAttribute('action'); });
   on('afterRequest', (event) => event.detail.successful && say(null));
-  // An answer can unfold another question. After that, the user can fold it again.
-  const unfolded = () => [...document.querySelectorAll('.unfolded')].map((state) => state.closest('details'));
+  // An answer can unfold a topic's assumptions. After that, the user can fold them again.
+  const unfolded = () => [...document.querySelectorAll('.opens')].map((state) => state.closest('details'));
   let seen = [];
   on('beforeRequest', () => { seen = unfolded(); });
   on('afterSettle', () => unfolded().filter((line) => !seen.includes(line)).forEach((line) => { line.open = true; }));
@@ -37,21 +37,25 @@
   });
 
   // A typed size selects its range, and choosing a range clears the size.
+  const size = document.querySelector('#databaseSizeGb');
   on('afterSettle', () => {
     const range = document.getElementById(`workload-${document.querySelector('[data-range]')?.dataset.range}`);
-    if (range && document.querySelector('#databaseSizeGb').value) {
+    if (range && size.value) {
       range.checked = true;
     }
   });
   on('afterSettle', () => {
-    document.querySelector('#databaseSizeGb').ariaInvalid = document.querySelector('.exact .wrong') ? 'true' : null;
+    if (size) {
+      size.ariaInvalid = document.querySelector('.exact .wrong') ? 'true' : null;
+    }
   });
   document.addEventListener('change', ({ target }) => {
     if (target.name === 'workload') {
-      document.querySelector('#databaseSizeGb').value = '';
+      size.value = '';
     }
   });
 
+  // Only the page with every question has these links.
   const topics = [...document.querySelectorAll('.topics a')];
   const markTopic = () => {
     const begun = topics.filter((link) => document.querySelector(link.hash).getBoundingClientRect().top < innerHeight / 3);

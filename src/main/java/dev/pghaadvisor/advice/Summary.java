@@ -16,12 +16,16 @@ import org.jspecify.annotations.Nullable;
  */
 public record Summary(Message title, int machines, Message entry) {
 
+	public static int machines(ClusterPlan plan) {
+		return plan.allHosts().size() + OtherSite.of(plan).map((other) -> other.machines().size()).orElse(0);
+	}
+
 	static Summary of(@Nullable Assessment cluster) {
 		if (cluster == null) {
 			return new Summary(Message.of("title.none"), 0, Message.NONE);
 		}
 		ClusterPlan plan = cluster.plan();
-		int machines = plan.allHosts().size() + OtherSite.of(plan).map((other) -> other.machines().size()).orElse(0);
+		int machines = machines(plan);
 		Message entry = plan.shape().entry().title();
 		if (OtherSite.of(plan).isPresent() && !plan.shape().single()) {
 			return new Summary(Message.of("title." + plan.shape().design().id(), machines), machines, entry);

@@ -18,12 +18,14 @@ import dev.pghaadvisor.text.Message;
  * @param question the question's id
  * @param place the part of the wizard that shows the question, which defaults to the
  * details section
- * @param label a short name for the line that shows the answer (can be empty)
+ * @param label a short name for the question (can be empty)
+ * @param assume for each option, a clause that completes "We assume that"
  * @param when the answers that make the question relevant
- * @param open the answers that unfold the question, if it has a label
+ * @param open the answers that unfold the assumptions of the question's topic
  * @param derive how an omitted answer follows from the others
  */
 public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls = Nulls.AS_EMPTY) String label,
+		@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> assume,
 		@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, List<String>> when,
 		@JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, List<String>> open, Optional<Derivation> derive) {
 
@@ -72,13 +74,13 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 	}
 
 	static Prompt detail(Question question) {
-		return new Prompt(question.id(), Optional.empty(), "", Map.of(), Map.of(), Optional.empty());
+		return new Prompt(question.id(), Optional.empty(), "", Map.of(), Map.of(), Map.of(), Optional.empty());
 	}
 
 	Prompt withoutCase(String id) {
 		Optional<Derivation> others = this.derive.map((way) -> new Derivation(way.from(), way.note(), way.options(),
 				way.cases().stream().filter((one) -> !one.id().equals(id)).toList()));
-		return new Prompt(this.question, this.place, this.label, this.when, this.open, others);
+		return new Prompt(this.question, this.place, this.label, this.assume, this.when, this.open, others);
 	}
 
 	public boolean isAt(Place wanted) {
@@ -149,6 +151,12 @@ public record Prompt(String question, Optional<Place> place, @JsonSetter(nulls =
 
 	public Message shortLabel() {
 		return Message.written("question." + this.question + ".label", this.label);
+	}
+
+	/** The clause for an option, which is empty if the rule folder has none. */
+	public Message assumed(String option) {
+		return Message.written("question." + this.question + "." + option + ".assumed",
+				this.assume.getOrDefault(option, ""));
 	}
 
 	public Message origin() {

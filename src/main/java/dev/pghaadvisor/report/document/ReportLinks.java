@@ -51,7 +51,7 @@ public record ReportLinks(boolean online, boolean posted, Map<String, String> ca
 
 	/** The link to a topic's questions. */
 	public String questions(String query, String topic) {
-		return link(query, List.of()).replaceFirst("/advice", "/advisor") + "#topic-" + topic;
+		return link(query, List.of()).replaceFirst("/advice", "/advisor") + "&step=" + topic;
 	}
 
 	/** Returns whether a remedy's link leads to the cluster that the remedy is about. */

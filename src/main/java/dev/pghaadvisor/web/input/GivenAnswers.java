@@ -45,7 +45,7 @@ import org.springframework.web.util.UriUtils;
 public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integer> gigabytes, List<Message> replaced,
 		boolean canonical) {
 
-	/** Query parameter that opens the full questionnaire at the given section. */
+	/** Query parameter that names the topic whose questions to show. */
 	public static final String STEP = "step";
 
 	/** Model attribute that holds the page's answers. */

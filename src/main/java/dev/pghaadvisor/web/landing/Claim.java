@@ -37,8 +37,4 @@ record Claim(String id, Map<String, String> answers) {
 		return GivenAnswers.link("/advice", new TreeMap<>(this.answers));
 	}
 
-	public String demoLink() {
-		return GivenAnswers.link("/advice/demo", new TreeMap<>(this.answers));
-	}
-
 }

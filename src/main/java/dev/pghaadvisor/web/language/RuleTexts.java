@@ -24,6 +24,8 @@ final class RuleTexts {
 		questionnaire.sections().forEach((section) -> all.addAll(List.of(section.heading(), section.introduction())));
 		questionnaire.questions().forEach((question) -> all.addAll(texts(question)));
 		questionnaire.prompts().forEach((prompt) -> all.addAll(List.of(prompt.shortLabel(), prompt.origin())));
+		questionnaire.prompts()
+			.forEach((prompt) -> prompt.assume().keySet().forEach((option) -> all.add(prompt.assumed(option))));
 		book.declarations().forEach((setting) -> all.add(setting.because()));
 		book.rules().forEach((rule) -> all.addAll(texts(rule)));
 		book.sources().forEach((source) -> all.add(source.heading()));

@@ -1,13 +1,10 @@
 package dev.pghaadvisor.web.wizard;
 
-import java.util.List;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Question;
-import dev.pghaadvisor.questionnaire.Section;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.GivenAnswers;
 
@@ -19,37 +16,8 @@ import dev.pghaadvisor.web.input.GivenAnswers;
  */
 record QuestionView(Prompt prompt, GivenAnswers given) {
 
-	/** The questions in one part of the wizard. */
-	static List<QuestionView> at(Prompt.Place place, GivenAnswers given) {
-		return all(given).filter((view) -> view.prompt.isAt(place)).toList();
-	}
-
-	/** The questions of one topic in one part of the wizard. */
-	static List<QuestionView> of(Section topic, Prompt.Place place, GivenAnswers given) {
-		return at(place, given).stream().filter((view) -> topic.questions().contains(view.question())).toList();
-	}
-
 	static Stream<QuestionView> all(GivenAnswers given) {
 		return given.answers().questionnaire().prompts().stream().map((prompt) -> new QuestionView(prompt, given));
-	}
-
-	/**
-	 * The short wizard, whose step is empty, leaves some questions to the hosts form, and
-	 * replaces the ranges of sizes with one field.
-	 */
-	public boolean isShown(String step) {
-		boolean sizeField = this.prompt.isAt(Prompt.Place.FIRST)
-				&& this.prompt.question().equals(DatabaseSize.CHOICE.id());
-		return !step.isEmpty() || !(this.prompt.isAt(Prompt.Place.HOSTS) || sizeField);
-	}
-
-	/** Returns whether an update can leave this question as other answers drew it. */
-	boolean looksTheSameWith(GivenAnswers others) {
-		return look().equals(new QuestionView(this.prompt, others).look());
-	}
-
-	private List<Object> look() {
-		return List.of(option(), follows(), matters(), unfolded(), origin(), origin().isEmpty() ? "" : suggested());
 	}
 
 	public Question question() {
@@ -96,15 +64,22 @@ record QuestionView(Prompt prompt, GivenAnswers given) {
 		return this.prompt.matters(this.given.answers());
 	}
 
-	public boolean unfolded() {
+	boolean unfolded() {
 		return this.prompt.isOpen(this.given.answers());
 	}
 
-	public List<QuestionView> followUps() {
-		return all(this.given).dropWhile((view) -> !view.prompt.equals(this.prompt))
+	/** The answer as a clause of "We assume that". */
+	Message assumed() {
+		Message clause = this.prompt.assumed(option().id());
+		return clause.isEmpty() ? Message.of("advisor.assumed", label(), labelOf(option())) : clause;
+	}
+
+	/** This question, and those that follow up on it. */
+	Stream<QuestionView> withFollowUps() {
+		Stream<QuestionView> followUps = all(this.given).dropWhile((view) -> !view.prompt.equals(this.prompt))
 			.skip(1)
-			.takeWhile((view) -> view.prompt.isAt(Prompt.Place.FOLLOW_UP))
-			.toList();
+			.takeWhile((view) -> view.prompt.isAt(Prompt.Place.FOLLOW_UP));
+		return Stream.concat(Stream.of(this), followUps);
 	}
 
 }

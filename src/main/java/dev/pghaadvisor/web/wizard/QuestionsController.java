@@ -1,21 +1,19 @@
 package dev.pghaadvisor.web.wizard;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinTask;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.Summary;
+import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.settings.DatabaseSize;
-import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.questionnaire.Questionnaire;
-import dev.pghaadvisor.questionnaire.Section;
 import dev.pghaadvisor.report.change.Consequence;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.AssumptionForm;
@@ -37,7 +35,7 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 
 /**
- * The first step, which asks the questions beside a live panel. Requests with hosts are
+ * Asks the questions, one topic at a time, beside a live panel. Requests with hosts are
  * posts, because hosts must stay out of links.
  */
 @Controller
@@ -51,8 +49,6 @@ class QuestionsController {
 	/** The browser's URL has the previous answers, so no session is needed. */
 	private static final String SHOWN = "HX-Current-URL";
 
-	private final Advisor advisor;
-
 	private final Questionnaire questionnaire;
 
 	private final AdvicePage page;
@@ -60,7 +56,6 @@ class QuestionsController {
 	private final Drafts drafts;
 
 	QuestionsController(Advisor advisor, AdvicePage page, Drafts drafts) {
-		this.advisor = advisor;
 		this.questionnaire = advisor.questionnaire();
 		this.page = page;
 		this.drafts = drafts;
@@ -76,7 +71,7 @@ class QuestionsController {
 	String questions(@RequestParam MultiValueMap<String, String> query, Model model, HttpServletResponse response) {
 		GivenAnswers given = GivenAnswers.of(this.questionnaire, AssumptionForm.without(query));
 		if (!given.canonical() && given.replaced().isEmpty()) {
-			return "redirect:" + link(given, step(query), AssumptionForm.of(null, query));
+			return "redirect:" + link(given, step(query, given), AssumptionForm.of(null, query));
 		}
 		return show(this.drafts.ofLink(given, query), query, model, response);
 	}
@@ -86,7 +81,7 @@ class QuestionsController {
 			HttpServletResponse response) {
 		Draft draft = this.drafts.ofForm(typed);
 		if (typed.containsKey(Resume.FIELD) && draft.fitsInLink() && draft.isReady()) {
-			return "redirect:" + link(draft.given(), step(typed), draft.assumptions());
+			return "redirect:" + link(draft.given(), step(typed, draft.given()), draft.assumptions());
 		}
 		model.addAttribute("resendTo", ROUTE);
 		model.addAttribute("kept", draft.besideLink());
@@ -95,16 +90,8 @@ class QuestionsController {
 
 	private String show(Draft draft, MultiValueMap<String, String> typed, Model model, HttpServletResponse response) {
 		WizardController.remember(response);
-		String step = step(typed);
 		fill(draft, typed, model);
-		GivenAnswers suggested = draft.suggested();
-		model.addAttribute("step", step);
 		model.addAttribute("typedSize", typed.getFirst(StatedSize.FIELD));
-		model.addAttribute("deciding", this.advisor.deciding());
-		model.addAttribute("topics", Topic.all(suggested));
-		model.addAttribute("views",
-				QuestionView.all(suggested).collect(Collectors.toMap((view) -> view.question().id(), (view) -> view)));
-		model.addAttribute("others", others(draft, step));
 		return "advisor";
 	}
 
@@ -128,19 +115,11 @@ class QuestionsController {
 		ForkJoinTask<Optional<Draft>> previous = ForkJoinTask.adapt(() -> before(shown, typed)).fork();
 		Draft draft = now.get();
 		Optional<Draft> before = previous.join();
-		String step = step(typed);
 		// An answer adds no history entry, because Back keeps the newest answers.
 		response.setHeader("HX-Replace-Url", fill(draft, typed, model).address());
 		before.flatMap(
 				(then) -> Consequence.between(then.recommendation().evaluation(), draft.recommendation().evaluation()))
 			.ifPresent((consequence) -> model.addAttribute("consequence", consequence));
-		Optional<GivenAnswers> onPage = before.map(Draft::suggested);
-		List<QuestionView> views = QuestionView.all(draft.suggested())
-			.filter((view) -> view.isShown(step) && onPage.filter(view::looksTheSameWith).isEmpty())
-			.toList();
-		model.addAttribute("lines",
-				views.stream().filter((view) -> step.isEmpty() && !view.prompt().isAt(Prompt.Place.FIRST)).toList());
-		model.addAttribute("suggestions", views.stream().filter((view) -> !view.origin().isEmpty()).toList());
 		return "questions :: live";
 	}
 
@@ -153,8 +132,13 @@ class QuestionsController {
 	}
 
 	private Resume fill(Draft draft, MultiValueMap<String, String> typed, Model model) {
-		Resume resume = new Resume(ROUTE, link(draft.given(), step(typed), draft.assumptions()), draft);
+		Step step = step(typed, draft.suggested());
+		Resume resume = new Resume(ROUTE, link(draft.given(), step, draft.assumptions()), draft);
 		this.page.fill(resume, Recommendation::withoutAlternatives, model);
+		model.addAttribute("step", step);
+		model.addAttribute("others", others(draft, step));
+		ClusterPlan plan = draft.recommendation().plan();
+		model.addAttribute("machines", (plan != null) ? Summary.machines(plan) : null);
 		model.addAttribute("assumedGb", draft.recommendation().advice().answers().get(DatabaseSize.CHOICE).gigabytes());
 		Message sizeError = GivenAnswers.sizeError(typed);
 		model.addAttribute("sizeError", sizeError);
@@ -163,25 +147,25 @@ class QuestionsController {
 		return resume;
 	}
 
-	/** The section to open in the full questionnaire, or empty for the short wizard. */
-	private String step(MultiValueMap<String, String> query) {
-		String id = query.getFirst(GivenAnswers.STEP);
-		return (id == null) ? ""
-				: this.questionnaire.sections().stream().map(Section::id).filter(id::equals).findFirst().orElse("all");
+	/** A button's step comes before the form's own. */
+	private static Step step(MultiValueMap<String, String> typed, GivenAnswers given) {
+		Step step = Step.of(typed.getFirst(GivenAnswers.STEP), given);
+		return GivenAnswers.sizeError(typed).isEmpty() ? step : step.withSizeField();
 	}
 
 	/** Values without an input on this page are passed along as hidden fields. */
-	private static Map<String, String> others(Draft draft, String step) {
+	private static Map<String, String> others(Draft draft, Step step) {
 		Map<String, String> others = draft.parameters();
-		others.remove(StatedSize.FIELD);
-		QuestionView.all(draft.given())
-			.filter((view) -> view.isShown(step))
-			.forEach((view) -> others.remove(view.prompt().question()));
+		if (step.hasSizeField()) {
+			others.remove(StatedSize.FIELD);
+		}
+		step.questions().forEach((view) -> others.remove(view.question().id()));
 		return others;
 	}
 
-	private static String link(GivenAnswers given, String step, AssumptionForm assumptions) {
-		Map<String, String> query = new LinkedHashMap<>(step.isEmpty() ? Map.of() : Map.of(GivenAnswers.STEP, step));
+	private static String link(GivenAnswers given, Step step, AssumptionForm assumptions) {
+		Map<String, String> query = new LinkedHashMap<>(
+				step.isFirst() ? Map.of() : Map.of(GivenAnswers.STEP, step.id()));
 		query.putAll(given.carried());
 		query.putAll(assumptions.carried());
 		return GivenAnswers.link(ROUTE, query);

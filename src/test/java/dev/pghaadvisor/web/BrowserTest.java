@@ -201,7 +201,7 @@ public abstract class BrowserTest {
 		unfold(page, "#menu");
 		page.click("#revise");
 		page.waitForLoadState();
-		page.getByText("Show the recommendation").click();
+		page.click("#show");
 	}
 
 	/** To save screenshots, use -Dadvisor.pictures=folder. */

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 
 import com.microsoft.playwright.Page;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.web.wizard.LiveWizard;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -101,9 +102,10 @@ class DraftIT extends BrowserTest {
 
 	private static void answer(Page page, String option) {
 		page.getByText("1. Questions").click();
+		LiveWizard.toStepOf(page, option);
 		// No change event, because leaving the page would abort its live update.
 		page.locator("#" + option).evaluate("(radio) => { radio.checked = true; }");
-		page.getByText("Show the recommendation").click();
+		page.click("#show");
 	}
 
 	/**
@@ -116,7 +118,7 @@ class DraftIT extends BrowserTest {
 	private static void typeSize(Page page, String gigabytes) {
 		page.getByText("1. Questions").click();
 		page.locator("#databaseSizeGb").evaluate("(field, size) => { field.value = size; }", gigabytes);
-		page.getByText("Show the recommendation").click();
+		page.click("#show");
 	}
 
 	private static void typeHosts(Page page, String subnet) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
 import dev.pghaadvisor.web.Journey.Move;
@@ -35,7 +36,7 @@ abstract class HistoryJourneys extends BrowserTest {
 		Journey first = new Journey(tab, "10.1.0.");
 		List<Journey> tabs = new ArrayList<>(List.of(new Journey(tab.another(), "10.2.0."), first));
 		List<Move> moves = new ArrayList<>(List.of(Move.values()));
-		moves.addAll(List.of(Move.BACK, Move.BACK, Move.OTHER_TAB));
+		moves.addAll(List.of(Move.BACK, Move.BACK, Move.TOPIC, Move.OTHER_TAB));
 		Collections.shuffle(moves, random);
 		// The shuffle alone doesn't always go back past an offer, or to a page that is
 		// out of date.
@@ -56,8 +57,9 @@ abstract class HistoryJourneys extends BrowserTest {
 		Journey journey = new Journey(tab, "10.5.0.");
 		tab.go("history.back()");
 		tab.follow("#get-files");
+		int files = tab.placeInHistory();
 		journey.answer("platform", "ubuntu-24");
-		tab.go("history.back()");
+		tab.go("history.go(" + (files - tab.placeInHistory()) + ")");
 
 		assertThat(tab.texts("#download").get(0)).contains("Ubuntu");
 		journey.check("after Back");
@@ -95,9 +97,29 @@ abstract class HistoryJourneys extends BrowserTest {
 		assertThat(tab.form()).doesNotContainKey("replication");
 		tab.follow(asynchronous);
 		tab.toStep(1);
+		tab.follow("#next");
 		tab.click("#replication-sync");
-		tab.go("history.go(-2)");
+		tab.go("history.go(-3)");
 		assertThat(tab.form()).containsEntry("replication", "sync");
+	}
+
+	@Test
+	void backToAnEarlierTopicKeepsLaterAnswers() {
+		Tab tab = newTab();
+		tab.open("/advisor");
+		tab.click("#criticality-revenue");
+		tab.follow("#next");
+		tab.click("#rpo-zero");
+		tab.follow("#next");
+		tab.click("#read-scaling-now");
+		Map<String, String> answers = Map.of("criticality", "revenue", "rpo", "zero", "read-scaling", "now");
+
+		tab.go("history.go(-2)");
+		assertThat(tab.form()).containsAllEntriesOf(answers).containsEntry("step", "workload");
+		tab.go("history.forward()");
+		assertThat(tab.form()).containsAllEntriesOf(answers).containsEntry("step", "sla");
+		tab.follow("header nav [lang]");
+		assertThat(tab.form()).containsAllEntriesOf(answers).containsEntry("step", "sla");
 	}
 
 	@Test
@@ -177,6 +199,7 @@ abstract class HistoryJourneys extends BrowserTest {
 		tab.click("#addresses-mine");
 		tab.follow("#create");
 		tab.follow("#revise");
+		tab.follow(Tab.topic(5));
 		tab.click("#hosts-one");
 		tab.follow("[accesskey=r]");
 		assertThat(tab.texts("#unused b")).containsExactly("10.9.0.12, 10.9.0.13, 10.9.0.10/24");

@@ -5,8 +5,10 @@ import java.util.List;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.Route;
 import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.web.wizard.LiveWizard;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -137,20 +139,18 @@ class HostsIT extends BrowserTest {
 	}
 
 	@Test
-	void aPhoneShowsTheWholeLiveMessageTheReasonAndTheSizesError() {
+	void aPhoneShowsTheWholeLiveMessageAndTheSizesError() {
 		Page page = open(phone().setLocale("de"));
 		page.navigate("/advisor");
-		page.check("#hosts-one");
-		assertThat(page.locator("#changed .said")).not().hasClass("said waiting");
-		assertThat(page.locator("#changed .said").evaluate("(said) => said.scrollHeight <= said.clientHeight"))
-			.isEqualTo(true);
+		page.check("#criticality-lab");
+		page.click(".bar summary");
+		assertThat(page.locator("#changed .said")).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
+		page.click(".bar summary");
 		page.fill("#databaseSizeGb", "1,500");
 		page.keyboard().press("Tab");
 		assertThat(page.locator("#databaseSizeGb-means")).containsText("1,500");
 		assertThat(page.locator("#databaseSizeGb")).hasAttribute("aria-invalid", "true");
 		picture(page, "questions-phone");
-		page.click(".bar .see");
-		assertThat(page.locator("#result .reason")).isInViewport();
 	}
 
 	private Page withThreeHosts(Browser.NewContextOptions options) {
@@ -164,9 +164,10 @@ class HostsIT extends BrowserTest {
 
 	private static void answer(Page page, String option) {
 		page.getByText("1. Questions").click();
+		LiveWizard.toStepOf(page, option);
 		// No change event, because leaving the page would abort its live update.
 		page.locator("#" + option).evaluate("(radio) => { radio.checked = true; }");
-		page.getByText("Show the recommendation").click();
+		page.click("#show");
 		enterHosts(page);
 	}
 

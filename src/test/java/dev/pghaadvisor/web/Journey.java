@@ -14,7 +14,7 @@ final class Journey {
 
 	enum Move {
 
-		ANSWER, TYPE, SELECT, ADD_HOST, OFFER, DOWNLOAD, REVISE, STEP, BACK, FORWARD, RELOAD, LANGUAGE, OTHER_TAB
+		ANSWER, TYPE, SELECT, ADD_HOST, OFFER, DOWNLOAD, REVISE, STEP, TOPIC, BACK, FORWARD, RELOAD, LANGUAGE, OTHER_TAB
 
 	}
 
@@ -91,6 +91,10 @@ final class Journey {
 				toStep(1);
 			}
 			case STEP -> toStep((this.tab.step() + random.nextInt(2)) % 3 + 1);
+			case TOPIC -> {
+				toStep(1);
+				toTopic(random.nextBoolean() ? "#other-view" : Tab.topic(2 + random.nextInt(4)));
+			}
 			case BACK -> travel(this.tab.holds("navigation.canGoBack") ? -1 : 1);
 			case FORWARD -> travel(this.tab.holds("navigation.canGoForward") ? 1 : -1);
 			case RELOAD -> this.tab.go("location.reload()");
@@ -104,6 +108,9 @@ final class Journey {
 
 	void answer(String question, String option) {
 		toStep(1);
+		for (int topic = 1; !this.tab.holds("document.getElementById('" + question + "-" + option + "')"); topic++) {
+			toTopic(Tab.topic(topic));
+		}
 		this.tab.click("#" + question + "-" + option);
 		this.expected.fields().put(question, option);
 	}
@@ -133,6 +140,12 @@ final class Journey {
 			arrive(this.expected.copy());
 		}
 		this.tab.toStep(step);
+		arrive(this.expected);
+	}
+
+	/** The page with every question has no other topics to go to. */
+	private void toTopic(String button) {
+		this.tab.follow(this.tab.holds("document.querySelector('.whole')") ? "#other-view" : button);
 		arrive(this.expected);
 	}
 

@@ -48,12 +48,13 @@ class PagesIT extends BrowserTest {
 	private static Map<String, Consumer<Page>> pages() {
 		Map<String, Consumer<Page>> pages = new LinkedHashMap<>();
 		pages.put("landing", at("/"));
-		pages.put("questions", at("/advisor?storage=not-sure").andThen(PagesIT::openDetails));
-		pages.put("questions-changed", at("/advisor").andThen((page) -> {
+		for (String step : List.of("workload", "sla", "read-scaling", "failure-tolerance", "environment")) {
+			pages.put("step-" + step, at("/advisor?step=" + step).andThen(PagesIT::openDetails));
+		}
+		pages.put("questions", at("/advisor?step=all&storage=not-sure"));
+		pages.put("questions-changed", at("/advisor?step=sla").andThen((page) -> {
 			page.check("#rpo-zero");
-			page.locator("#changed .said:not(.waiting)").waitFor();
-			// Axe faults any input that happens to be scrolled half under the topics.
-			page.evaluate("scrollTo(0, 0)");
+			page.locator("#changed .said").waitFor();
 		}));
 		pages.put("replaced", at("/advisor?workload=huge&colour=blue"));
 		pages.put("advice-default", at("/advice").andThen(PagesIT::openDetails));

@@ -103,7 +103,7 @@ class ReadingIT extends BrowserTest {
 			page.navigate("/advisor");
 			for (String option : List.of("criticality-lab", "rpo-zero", "sites-two", "hosts-one")) {
 				answer(page, option);
-				assertThat(page.locator("#changed .said, #result .tiles .value").all()).hasSize(4)
+				assertThat(page.locator("#changed .said, #result .tiles .value").all()).hasSize(5)
 					.allSatisfy((part) -> assertThat(part)
 						.isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(0.99)));
 			}
@@ -161,15 +161,14 @@ class ReadingIT extends BrowserTest {
 	}
 
 	@Test
-	void theTopicsStayInViewAndEveryOptionIsExplained() {
-		for (Page page : List.of(open(desktop()), open(phone()))) {
-			page.navigate("/advisor");
+	void theWholePageKeepsItsTopicsInViewAndEveryOptionIsExplained() {
+		Page page = open(desktop());
+			page.navigate("/advisor?step=all");
 			assertThat(page.locator("#criticality-lab-means")).isVisible();
 			assertThat(page.locator(".topics [aria-current]")).hasText("Workload");
 			page.locator("#team-dba-on-call").scrollIntoViewIfNeeded();
 			assertThat(page.locator(".topics")).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
 			assertThat(page.locator(".topics [aria-current]")).hasText("Your environment");
-		}
 	}
 
 	@Test
@@ -221,17 +220,19 @@ class ReadingIT extends BrowserTest {
 	}
 
 	@Test
-	void aPhoneShowsTheSummaryAtTheBottomAndTheRestBelowTheQuestions() {
+	void aPhoneShowsOneLineThatOpensThePanel() {
 		Page page = open(phone());
 		page.navigate(SIMPLE_SO_FAR);
 		page.locator("#read-scaling-now").click();
 		assertThat(changed(page)).containsText("leads to the full design");
 		assertThat(page.locator(".bar")).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
-		assertThat(page.locator("#result")).not().isInViewport();
-		assertThat(page.locator(".bar").boundingBox().height).isLessThan(120);
+		assertThat(page.locator(".bar")).hasText("Full, with HAProxy · 4 machines");
+		assertThat(page.locator("#result .drawing")).isHidden();
+		assertThat(page.locator(".bar").boundingBox().height).isLessThan(50);
 		assertThat((int) page.evaluate("() => document.documentElement.scrollWidth")).isLessThanOrEqualTo(360);
-		page.locator(".bar .see").click();
-		assertThat(page.locator("#sofar")).isInViewport();
+		page.click(".bar summary");
+		assertThat(page.locator("#result .drawing")).isInViewport();
+		page.click(".bar summary");
 		page.locator("#routing-advanced").focus();
 		double bottom = page.locator("#routing-advanced").boundingBox().y;
 		assertThat(bottom).as("the bar doesn't cover the focused element")
@@ -265,13 +266,13 @@ class ReadingIT extends BrowserTest {
 		page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
 		for (int width : List.of(718, 1280)) {
 			page.setViewportSize(width, 600);
-			assertThat(page.evaluate("() => getComputedStyle(document.querySelector('.bar')).position"))
+			assertThat(page.evaluate("() => getComputedStyle(document.querySelector('#panel')).position"))
 				.isEqualTo("static");
 			assertThat(page.evaluate(
-					"() => document.querySelector('#result').scrollHeight - document.querySelector('#result').clientHeight"))
+					"() => document.querySelector('#panel').scrollHeight - document.querySelector('#panel').clientHeight"))
 				.as("cut off at " + width)
 				.isEqualTo(0);
-			assertThat(page.locator("#changed .waiting")).not().isVisible();
+			assertThat(page.locator("#result .drawing")).isVisible();
 		}
 	}
 

@@ -99,6 +99,11 @@ abstract class Tab {
 		}
 	}
 
+	/** The button of a topic's step. */
+	static String topic(int number) {
+		return ".topics > :nth-child(" + number + ")";
+	}
+
 	/** The current step, or 0 outside the wizard. */
 	int step() {
 		return value("[...document.querySelectorAll('.steps > *')].findIndex((step) => step.ariaCurrent) + 1").asInt();

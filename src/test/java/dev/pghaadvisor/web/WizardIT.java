@@ -67,12 +67,12 @@ class WizardIT extends BrowserTest {
 	void aLateUpdateIgnoresTheButtonThatHasTheFocus() {
 		Page page = open(desktop());
 		page.navigate("/advisor");
-		page.getByText("Show the recommendation").focus();
+		page.focus("#next");
 
 		Response update = page.waitForResponse((response) -> response.request().headers().containsKey("hx-request"),
 				() -> page.dispatchEvent("#questions", "change"));
 
-		assertThat(update.url()).contains("/advisor?");
+		assertThat(update.url()).contains("/advisor?", "step=workload").doesNotContain("step=sla");
 	}
 
 	@Test
@@ -101,11 +101,9 @@ class WizardIT extends BrowserTest {
 		page.navigate("/");
 
 		page.getByText("Start with the questions").click();
-		assertThat(page.locator("#backups-s3").isVisible()).isFalse();
 		LiveWizard.answer(page, "hosts-three");
-		page.locator("#backups-s3").waitFor();
 
-		page.getByText("Show the recommendation").click();
+		page.click("#show");
 		enterHosts(page);
 		unfold(page, "#paste");
 		page.locator("#hostList").fill("vm1 10.8.0.11\nvm2 10.8.0.12\nvm3 10.8.0.13");
@@ -164,7 +162,10 @@ class WizardIT extends BrowserTest {
 		assertThat(page.locator("#criticality-internal").isChecked()).isTrue();
 		assertThat((String) page.evaluate("() => getComputedStyle(document.activeElement).outlineStyle"))
 			.isEqualTo("solid");
-		tabToText(page, "Show the recommendation");
+		tabToText(page, "Next: SLA");
+		page.keyboard().press("Enter");
+		page.waitForURL("**step=sla*");
+		tabToText(page, "Skip to the recommendation");
 		page.keyboard().press("Enter");
 		page.waitForURL("**/advice?*");
 		assertThat(page.url()).contains("/advice?criticality=internal", "");
@@ -206,8 +207,9 @@ class WizardIT extends BrowserTest {
 		page.locator("#hosts-0-address").fill("198.51.100.7");
 		page.locator("#back").click();
 		page.getByText("1. Questions").click();
+		page.getByText("Your environment").click();
 		page.locator("#hosts-three").check();
-		page.getByText("Show the recommendation").click();
+		page.click("#show");
 		enterHosts(page);
 		assertThat(page.locator("#cluster").inputValue()).isEqualTo("orders");
 		assertThat(page.locator("#hosts-0-address").inputValue()).isEqualTo("198.51.100.7");
@@ -235,12 +237,13 @@ class WizardIT extends BrowserTest {
 			page.getByText("Open it in the wizard").click();
 			page.click("#back");
 			page.getByText("1. Questions").click();
+			page.click(".topics [value=read-scaling]");
 			page.locator("#read-scaling-now").check();
 			if (script) {
 				page.waitForURL("**read-scaling=now*");
 			}
 			assertThat(page.url() + page.locator("header nav").innerHTML()).doesNotContain("10.8.0", "vm1");
-			page.getByText("Show the recommendation").click();
+			page.click("#show");
 			assertThat(page.locator("#verdict").textContent()).contains("full design");
 			enterHosts(page);
 			assertThat(page.locator("#hosts-2-address").inputValue()).isEqualTo("10.8.0.13");
@@ -299,17 +302,17 @@ class WizardIT extends BrowserTest {
 	@Exhaustive
 	void goingBackRestoresThePreviousAnswers() {
 		Page page = open(desktop());
-		page.navigate("/advisor");
+		page.navigate("/advisor?step=environment");
 		page.locator("#hosts-three").check();
 		page.waitForURL("**hosts=three*");
-		page.getByText("All questions").click();
+		page.getByText("Show every question on one page").click();
 		page.waitForURL("**step=all*");
 		assertThat(page.url()).contains("hosts=three");
 		travel(page, "back");
 		assertThat(page.locator("#hosts-three").isChecked()).as("after using the browser's Back button").isTrue();
 		travel(page, "forward");
-		page.getByText("Main questions").click();
-		assertThat(page.locator("#hosts-three").isChecked()).as("after going back within the page").isTrue();
+		page.getByText("Show one topic at a time").click();
+		assertThat(page.locator("[name=hosts]").inputValue()).as("after going back within the page").isEqualTo("three");
 	}
 
 	/**
@@ -319,7 +322,7 @@ class WizardIT extends BrowserTest {
 	private static void travel(Page page, String direction) {
 		boolean all = page.url().contains("step=all");
 		page.evaluate("direction => { setTimeout(() => history[direction]()); }", direction);
-		page.locator("h1", new Page.LocatorOptions().setHasText(all ? "Your situation" : "All questions")).waitFor();
+		page.locator("h1", new Page.LocatorOptions().setHasText(all ? "step 5 of 5" : "Your situation")).waitFor();
 		page.waitForLoadState(LoadState.NETWORKIDLE);
 	}
 
@@ -327,7 +330,7 @@ class WizardIT extends BrowserTest {
 		page.navigate("/");
 		page.getByText("Start with the questions").click();
 		page.locator("#criticality-lab").check();
-		page.getByText("Show the recommendation").click();
+		page.click("#show");
 		// The panel's update also changes the URL, which can end the click's own wait.
 		page.locator("#why").waitFor();
 		assertThat(page.locator("h1").textContent()).isEqualTo("Your recommendation");
@@ -379,10 +382,15 @@ class WizardIT extends BrowserTest {
 
 	@Test
 	@Exhaustive
-	void theQuestionsFitOnFiveScreens() {
-		Page page = open(desktop().setViewportSize(1440, 1000));
+	void fourStepsFitOneScreenEachAndTheLastFitsTwo() {
+		Page page = open(desktop().setViewportSize(1366, 768));
 		page.navigate("/advisor");
-		assertThat((int) page.evaluate("() => document.documentElement.scrollHeight")).isLessThanOrEqualTo(5000);
+		for (String next : List.of("sla", "read-scaling", "failure-tolerance", "environment")) {
+			assertThat((int) page.evaluate("document.documentElement.scrollHeight")).as("before " + next).isEqualTo(768);
+			page.click("#next");
+			page.waitForURL("**step=" + next + "*");
+		}
+		assertThat((int) page.evaluate("document.documentElement.scrollHeight")).isLessThanOrEqualTo(2 * 768);
 	}
 
 }

@@ -36,7 +36,7 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(changed(page)).containsText("full design, with HAProxy");
 		assertThat(changed(page)).containsText("“Now” leads to the full design and changes the longest failover to 75");
 		assertThat(page.locator("#result")).containsText("full design");
-		assertThat(page.locator("#result .tiles .value")).hasCount(3);
+		assertThat(page.locator("#result .tiles .value")).hasCount(4);
 		assertThat(page.evaluate("() => window.sameDocument")).isEqualTo(true);
 		assertThat(page.evaluate("() => document.activeElement.id")).isEqualTo("read-scaling-now");
 		page.locator("#drivers-single-host").click();
@@ -54,7 +54,7 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(page.url()).doesNotContain("availability");
 		answer(page, "availability-99\\.9");
 		assertThat(page.locator("#result")).containsText("Missed: Availability");
-		assertThat(page.url()).endsWith("/advisor?availability=99.9&team=none");
+		assertThat(page.url()).endsWith("/advisor?step=sla&availability=99.9&team=none");
 	}
 
 	@Test
@@ -131,7 +131,7 @@ class LiveWizardIT extends BrowserTest {
 		page.navigate(SIMPLE_SO_FAR.replace("/advisor?step=read-scaling&", "/advice?"));
 		page.getByText("1. Questions").click();
 		page.waitForURL("**/advisor?*");
-		page.evaluate("document.getElementById('read-scaling-now').click(); history.back()");
+		page.evaluate("document.getElementById('criticality-mission-critical').click(); history.back()");
 		assertThat(page.locator("#verdict")).containsText("full design");
 	}
 
@@ -149,22 +149,35 @@ class LiveWizardIT extends BrowserTest {
 	@Test
 	void detailsAreDerivedFromTheAnswersUntilTheUserOverridesThem() {
 		Page page = open(desktop());
-		page.navigate("/advisor");
-		assertThat(page.locator("#now-without-standby")).isHidden();
-
+		page.navigate("/advisor?step=sla");
+		assertThat(page.locator("#question-without-standby")).isHidden();
+		assertThat(page.locator("#assumed-sla")).containsText("writes stop without one");
 		answer(page, "rpo-zero");
+		assertThat(page.locator("#question-without-standby")).isVisible();
+		answer(page, "rpo-minutes");
+		assertThat(page.locator("#assumed-sla")).containsText("commits only wait for a replica if");
+
+		page.click("#other-view");
+		page.waitForURL("**step=all*");
 		answer(page, "criticality-lab");
-		assertThat(page.locator("#now-without-standby")).isVisible();
 		assertThat(page.locator("#suggested-backups")).hasText("Suggested: No backups");
-		assertThat(page.locator("#now-rto")).hasText("An hour (our suggestion)");
+		assertThat(page.locator("#suggested-rto")).hasText("Suggested: An hour");
 		assertThat(changed(page)).containsText("“Lab or test”");
 
-		page.locator("#now-rto").click();
 		answer(page, "rto-30s");
 		answer(page, "criticality-revenue");
-		assertThat(page.locator("#now-rto")).hasText("30 seconds");
-		assertThat(page.locator("#now-monitoring")).containsText("For Prometheus");
+		assertThat(page.locator("#rto-30s")).isChecked();
+		assertThat(page.locator("#assumed-environment")).containsText("you want alerts for Prometheus");
 		assertThat(page.locator("#suggested-backups")).hasText("Suggested: Backup host");
+	}
+
+	@Test
+	void twoHostsUnfoldTheQuestionOnEtcd() {
+		Page page = open(desktop());
+		page.navigate("/advisor?step=environment");
+		assertThat(page.locator("#etcd-existing")).isHidden();
+		answer(page, "hosts-two");
+		assertThat(page.locator("#etcd-existing")).isVisible();
 	}
 
 	@Test
@@ -180,7 +193,7 @@ class LiveWizardIT extends BrowserTest {
 		assertThat(changed(page)).containsText("“Planned”");
 		assertThat(page.evaluate("() => document.activeElement.id")).isEqualTo("read-scaling-planned");
 		page.keyboard().press("Enter");
-		page.waitForURL("**/advice?*");
+		page.waitForURL("**step=failure-tolerance*");
 		assertThat(page.url()).contains("read-scaling=planned");
 	}
 
@@ -251,15 +264,14 @@ class LiveWizardIT extends BrowserTest {
 	void showsTheSameSummaryOnSubmitWithoutJavaScript() {
 		Page page = open(desktop().setJavaScriptEnabled(false));
 		page.navigate(SIMPLE_SO_FAR);
-		assertThat(page.locator("#changed .waiting")).not().isVisible();
 		page.locator("#read-scaling-now").check();
 		page.getByText("Update the recommendation").click();
 		assertThat(page.locator("#read-scaling-now")).isChecked();
 		assertThat(changed(page)).containsText("full design, with HAProxy");
 		assertThat(page.locator("#result")).containsText("full design");
 		page.locator("#routing-pooling").check();
-		page.getByText("Main questions").click();
-		assertThat(page.locator("h1")).hasText("Your situation");
+		page.click("#next");
+		assertThat(page.locator("h1")).hasText("Failure tolerance, step 4 of 5");
 		assertThat(page.url()).contains("routing=pooling", "read-scaling=now");
 	}
 

@@ -1,13 +1,14 @@
 package dev.pghaadvisor.web.wizard;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.questionnaire.Answers;
+import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Prompt;
+import dev.pghaadvisor.questionnaire.Question;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.Forms;
@@ -39,36 +40,48 @@ class ShortWizardTests {
 
 		assertThat(prompts).filteredOn((prompt) -> prompt.isAt(Prompt.Place.FIRST))
 			.extracting(Prompt::question)
-			.containsExactly("criticality", "workload", "existing-data", "availability", "rpo", "read-scaling",
+			.containsExactly("criticality", "workload", "existing-data", "availability", "rto", "rpo", "read-scaling",
 					"drivers", "routing", "sites", "failover-errors", "host-failures", "hosts", "network",
 					"load-balancer", "platform", "team")
 			.containsAll(this.advisor.ruleBook()
 				.rules()
 				.stream()
 				.filter((rule) -> rule.effects().stream().anyMatch((effect) -> effect.side().isPresent()))
-				.flatMap((rule) -> rule.when().keySet().stream().filter((question) -> !unfolds(question, rule.when())))
+				.flatMap((rule) -> rule.when().keySet().stream())
 				.toList());
 		assertThat(prompts).filteredOn((prompt) -> prompt.isAt(Prompt.Place.FOLLOW_UP))
 			.noneMatch((prompt) -> prompt.label().isEmpty());
-		assertThat(this.mvc.get().uri("/advisor")).bodyText()
-			.containsSubsequence("<h2>Workload", "Write load", "<h2>SLA", "Outage limit", "<h2>Read scaling",
-					"<h2>Failure tolerance", "<h2>Your environment", "Backups");
+		assertThat(this.mvc.get().uri("/advisor?step=all")).bodyText()
+			.containsSubsequence("<h2>Workload", "peak write load", "<h2>SLA", "How long can writes", "<h2>Read scaling",
+					"<h2>Failure tolerance", "<h2>Your environment", "Where should backups go");
 		assertThat(prompts).as("questions without a valid entry in wizard.yaml")
 			.noneMatch((prompt) -> prompt.place().isEmpty() && prompt.label().isEmpty());
 	}
 
 	@Test
-	void aHostLimitUnfoldsTheQuestionOnBackups() {
-		String unfolded = "(?s)<details class=\"answer-line\" open=\"open\">\\s*<summary><span>Backups";
+	void everyMeaningIsOneSentenceAndEveryAssumptionHasItsClause() {
+		Questionnaire questionnaire = this.advisor.questionnaire();
 
-		assertThat(this.mvc.get().uri("/advisor?hosts=three")).bodyText().containsPattern(unfolded);
-		assertThat(this.mvc.get().uri("/advisor")).bodyText().doesNotContainPattern(unfolded);
+		assertThat(questionnaire.questions()).flatExtracting(Question::options)
+			.extracting(Option::meaning)
+			.noneMatch((meaning) -> meaning.contains(". "));
+		assertThat(questionnaire.prompts()).filteredOn((prompt) -> prompt.isAt(Prompt.Place.DETAIL))
+			.isNotEmpty()
+			.allSatisfy((prompt) -> assertThat(prompt.assume()).containsOnlyKeys(
+					questionnaire.question(prompt.question()).options().stream().map(Option::id).toList()));
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "all", "workload", "environment" })
-	void allOptionsAppearOnASinglePage(String step) {
-		assertThat(this.mvc.get().uri("/advisor?step=" + step)).bodyText()
+	@ValueSource(strings = { "", "?step=workload", "?step=gone" })
+	void aLinkWithoutAKnownStepOpensTheFirst(String query) {
+		assertThat(this.mvc.get().uri("/advisor" + query)).bodyText()
+			.contains("id=\"criticality-lab\"", "Next: SLA")
+			.doesNotContain("id=\"rpo-zero\"");
+	}
+
+	@Test
+	void allOptionsAppearOnASinglePage() {
+		assertThat(this.mvc.get().uri("/advisor?step=all")).bodyText()
 			.contains(this.advisor.questionnaire()
 				.questions()
 				.stream()
@@ -82,10 +95,10 @@ class ShortWizardTests {
 	void aSuggestionIsSelectedAndStaysOutOfTheLink() {
 		assertThat(this.mvc.get().uri("/advisor?criticality=lab&rto=derived"))
 			.hasRedirectedUrl("/advisor?criticality=lab");
-		assertThat(this.mvc.get().uri("/advisor")).bodyText().doesNotContain("availability-derived");
-		assertThat(this.mvc.get().uri("/advisor?criticality=lab")).bodyText()
+		assertThat(this.mvc.get().uri("/advisor?step=sla")).bodyText().doesNotContain("availability-derived");
+		assertThat(this.mvc.get().uri("/advisor?step=sla&criticality=lab")).bodyText()
 			.contains("name=\"rto\" value=\"derived\" checked");
-		assertThat(this.mvc.get().uri("/advisor?size=simple-3&rto=60s")).bodyText()
+		assertThat(this.mvc.get().uri("/advisor?step=sla&size=simple-3&rto=60s")).bodyText()
 			.as("a running cluster keeps its answer")
 			.doesNotContain("rto-derived");
 	}
@@ -141,15 +154,5 @@ class ShortWizardTests {
 		return settings.get("footprint") + " " + settings.get("entry");
 	}
 
-	/** A follow-up is open for the only answers with which its rule applies. */
-	private boolean unfolds(String question, Map<String, ? extends Collection<String>> when) {
-		return this.advisor.questionnaire()
-			.prompt(question)
-			.open()
-			.entrySet()
-			.stream()
-			.anyMatch(
-					(open) -> when.containsKey(open.getKey()) && open.getValue().containsAll(when.get(open.getKey())));
-	}
 
 }

@@ -32,8 +32,9 @@ class PackagedJarIT {
 			.path("design")
 			.asString()).isEqualTo("simple");
 		assertThat(run("bundle", "answers.yaml"))
-			.containsSubsequence("examples", "replication: strict", "rpo is missed", "rto is missed", "Wrote ")
-			.hasLineCount(5);
+			.containsSubsequence("examples", "replication: strict", "rpo is missed", "rto is missed",
+ "availability is missed", "Wrote ")
+			.hasLineCount(6);
 		assertThat(this.folder.toFile().list()).containsExactlyInAnyOrder("answers.yaml", "main-simple.zip");
 	}
 

@@ -33,7 +33,7 @@ class PackagedJarIT {
 			.asString()).isEqualTo("simple");
 		assertThat(run("bundle", "answers.yaml"))
 			.containsSubsequence("examples", "replication: strict", "rpo is missed", "rto is missed",
- "availability is missed", "Wrote ")
+					"availability is missed", "Wrote ")
 			.hasLineCount(6);
 		assertThat(this.folder.toFile().list()).containsExactlyInAnyOrder("answers.yaml", "main-simple.zip");
 	}

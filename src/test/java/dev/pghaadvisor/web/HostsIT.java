@@ -144,7 +144,8 @@ class HostsIT extends BrowserTest {
 		page.navigate("/advisor");
 		page.check("#criticality-lab");
 		page.click(".bar summary");
-		assertThat(page.locator("#changed .said")).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
+		assertThat(page.locator("#changed .said"))
+			.isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
 		page.click(".bar summary");
 		page.fill("#databaseSizeGb", "1,500");
 		page.keyboard().press("Tab");

@@ -45,7 +45,7 @@ class OneReportTests {
 		}
 		assertThat(all("property=\"og:\\w+\" content=\"([^\"]*)", step)).hasSize(2)
 			.allMatch((preview) -> preview.startsWith(verdict));
-		assertThat(all("class=\"(?:short|verdict)\">([^<]*)", get("/advisor" + query))).containsExactly(verdict,
+		assertThat(all("<(?:strong class=\"unseen|p class=\"verdict)\">([^<]*)", get("/advisor" + query))).containsExactly(verdict,
 				verdict);
 	}
 
@@ -59,8 +59,8 @@ class OneReportTests {
 
 	@Test
 	void notSureIsOnlyOfferedWhereItDiffersFromTheDefault() throws IOException {
-		assertThat(get("/advisor")).contains("id=\"rpo-not-sure\"").doesNotContain("id=\"team-not-sure\"");
-		assertThat(get("/advisor?team=not-sure")).containsPattern("id=\"team-not-sure\"[^>]*checked");
+		assertThat(get("/advisor?step=all")).contains("id=\"rpo-not-sure\"").doesNotContain("id=\"team-not-sure\"");
+		assertThat(get("/advisor?step=environment&team=not-sure")).containsPattern("id=\"team-not-sure\"[^>]*checked");
 	}
 
 	@ParameterizedTest

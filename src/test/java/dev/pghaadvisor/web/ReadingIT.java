@@ -163,12 +163,12 @@ class ReadingIT extends BrowserTest {
 	@Test
 	void theWholePageKeepsItsTopicsInViewAndEveryOptionIsExplained() {
 		Page page = open(desktop());
-			page.navigate("/advisor?step=all");
-			assertThat(page.locator("#criticality-lab-means")).isVisible();
-			assertThat(page.locator(".topics [aria-current]")).hasText("Workload");
-			page.locator("#team-dba-on-call").scrollIntoViewIfNeeded();
-			assertThat(page.locator(".topics")).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
-			assertThat(page.locator(".topics [aria-current]")).hasText("Your environment");
+		page.navigate("/advisor?step=all");
+		assertThat(page.locator("#criticality-lab-means")).isVisible();
+		assertThat(page.locator(".topics [aria-current]")).hasText("Workload");
+		page.locator("#team-dba-on-call").scrollIntoViewIfNeeded();
+		assertThat(page.locator(".topics")).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
+		assertThat(page.locator(".topics [aria-current]")).hasText("Your environment");
 	}
 
 	@Test

@@ -386,7 +386,8 @@ class WizardIT extends BrowserTest {
 		Page page = open(desktop().setViewportSize(1366, 768));
 		page.navigate("/advisor");
 		for (String next : List.of("sla", "read-scaling", "failure-tolerance", "environment")) {
-			assertThat((int) page.evaluate("document.documentElement.scrollHeight")).as("before " + next).isEqualTo(768);
+			assertThat((int) page.evaluate("document.documentElement.scrollHeight")).as("before " + next)
+				.isEqualTo(768);
 			page.click("#next");
 			page.waitForURL("**step=" + next + "*");
 		}

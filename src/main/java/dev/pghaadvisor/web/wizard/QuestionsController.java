@@ -49,6 +49,8 @@ class QuestionsController {
 	/** The browser's URL has the previous answers, so no session is needed. */
 	private static final String SHOWN = "HX-Current-URL";
 
+	private final Advisor advisor;
+
 	private final Questionnaire questionnaire;
 
 	private final AdvicePage page;
@@ -56,6 +58,7 @@ class QuestionsController {
 	private final Drafts drafts;
 
 	QuestionsController(Advisor advisor, AdvicePage page, Drafts drafts) {
+		this.advisor = advisor;
 		this.questionnaire = advisor.questionnaire();
 		this.page = page;
 		this.drafts = drafts;
@@ -92,6 +95,7 @@ class QuestionsController {
 		WizardController.remember(response);
 		fill(draft, typed, model);
 		model.addAttribute("typedSize", typed.getFirst(StatedSize.FIELD));
+		model.addAttribute("deciding", this.advisor.deciding());
 		return "advisor";
 	}
 

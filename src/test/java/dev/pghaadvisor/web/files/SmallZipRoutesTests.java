@@ -1,8 +1,6 @@
 package dev.pghaadvisor.web.files;
 
 import java.io.IOException;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.Forms;
@@ -80,14 +78,10 @@ class SmallZipRoutesTests {
 	}
 
 	@Test
-	void theStartPageLeadsToADemoOfEachDesign() throws IOException {
-		String home = this.mvc.get().uri("/").exchange().getResponse().getContentAsString();
-		for (String design : new String[] { "simple", "full" }) {
-			Matcher link = Pattern.compile("href=\"([^\"]+)\">Try the " + design + " design").matcher(home);
-			assertThat(link.find()).as(design).isTrue();
-			assertThat(this.mvc.get().uri(link.group(1).replace("&amp;", "&"))).bodyText()
-				.contains("This demo has the " + design + " design", "docker compose up");
-		}
+	void theStartPageLeadsToOneDemoAndEachDesignHasItsOwn() {
+		assertThat(this.mvc.get().uri("/")).bodyText().containsOnlyOnce("href=\"/advice/demo");
+		assertThat(this.mvc.get().uri("/advice/demo")).bodyText().contains("This demo has the full design", "docker compose up");
+		assertThat(this.mvc.get().uri("/advice/demo?criticality=internal")).bodyText().contains("This demo has the simple design");
 	}
 
 	@Test

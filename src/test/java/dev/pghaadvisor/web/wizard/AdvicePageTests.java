@@ -54,8 +54,8 @@ class AdvicePageTests {
 	@Test
 	void eachTopicLinksToItsQuestionsWithTheSameAnswers() {
 		assertThat(this.mvc.get().uri("/advice?rpo=zero&databaseSizeGb=70")).bodyText()
-			.containsPattern("href=\"/advisor[?](?=[^\"]*rpo=zero)(?=[^\"]*databaseSizeGb=70)[^\"]*#topic-sla\"");
-		assertThat(this.mvc.get().uri("/advisor?rpo=zero")).bodyText().contains("id=\"topic-sla\"");
+			.containsPattern("href=\"/advisor[?](?=[^\"]*rpo=zero)(?=[^\"]*databaseSizeGb=70)[^\"]*step=sla\"");
+		assertThat(this.mvc.get().uri("/advisor?rpo=zero&step=sla")).bodyText().contains("id=\"topic-sla\"");
 	}
 
 	@Test

@@ -18,7 +18,8 @@ public final class LiveWizard {
 	/** Opens the step that has an option, or the page with every question. */
 	public static void toStepOf(Page page, String option) {
 		for (int step = 1; page.locator("#" + option).count() == 0; step++) {
-			String link = (step <= page.locator(".topics > *").count()) ? ".topics > :nth-child(" + step + ")" : "#other-view";
+			String link = (step <= page.locator(".topics > *").count()) ? ".topics > :nth-child(" + step + ")"
+					: "#other-view";
 			page.evaluate("window.left = true");
 			page.click(link);
 			page.waitForFunction("!window.left && document.readyState === 'complete'");

@@ -56,9 +56,9 @@ class SafeDefaultsTests {
 
 	@Test
 	void theWizardSuggestsBackupsAboveLab() {
-		assertThat(this.mvc.get().uri("/advisor")).bodyText()
+		assertThat(this.mvc.get().uri("/advisor?step=environment")).bodyText()
 			.contains("Suggested: Backup host", "We already have backups");
-		assertThat(this.mvc.get().uri("/advisor?criticality=lab")).bodyText().contains("Suggested: No backups");
+		assertThat(this.mvc.get().uri("/advisor?step=environment&criticality=lab")).bodyText().contains("Suggested: No backups");
 		assertThat(answersFile("routing=pooling&workload=small")).contains("backups: host", "pooler: transaction",
 				"databaseCores: 2");
 		assertThat(answersFile("backups=none")).contains("backups: none");
@@ -103,7 +103,8 @@ class SafeDefaultsTests {
 		this.advisor.questionnaire()
 			.prompts()
 			.stream()
-			.filter((prompt) -> prompt.isAt(Prompt.Place.FIRST))
+			// A stated limit is no assumption.
+			.filter((prompt) -> prompt.isAt(Prompt.Place.FIRST) && !prompt.question().equals("rto"))
 			.forEach((prompt) -> this.advisor.questionnaire()
 				.question(prompt.question())
 				.options()

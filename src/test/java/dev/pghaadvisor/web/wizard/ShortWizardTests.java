@@ -1,5 +1,6 @@
 package dev.pghaadvisor.web.wizard;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -47,13 +48,13 @@ class ShortWizardTests {
 				.rules()
 				.stream()
 				.filter((rule) -> rule.effects().stream().anyMatch((effect) -> effect.side().isPresent()))
-				.flatMap((rule) -> rule.when().keySet().stream())
+				.flatMap((rule) -> rule.when().keySet().stream().filter((question) -> !unfolds(question, rule.when())))
 				.toList());
 		assertThat(prompts).filteredOn((prompt) -> prompt.isAt(Prompt.Place.FOLLOW_UP))
 			.noneMatch((prompt) -> prompt.label().isEmpty());
 		assertThat(this.mvc.get().uri("/advisor?step=all")).bodyText()
-			.containsSubsequence("<h2>Workload", "peak write load", "<h2>SLA", "How long can writes", "<h2>Read scaling",
-					"<h2>Failure tolerance", "<h2>Your environment", "Where should backups go");
+			.containsSubsequence("<h2>Workload", "peak write load", "<h2>SLA", "How long can writes",
+					"<h2>Read scaling", "<h2>Failure tolerance", "<h2>Your environment", "Where should backups go");
 		assertThat(prompts).as("questions without a valid entry in wizard.yaml")
 			.noneMatch((prompt) -> prompt.place().isEmpty() && prompt.label().isEmpty());
 	}
@@ -154,5 +155,15 @@ class ShortWizardTests {
 		return settings.get("footprint") + " " + settings.get("entry");
 	}
 
+	/** An assumption is open for the only answers with which its rule applies. */
+	private boolean unfolds(String question, Map<String, ? extends Collection<String>> when) {
+		return this.advisor.questionnaire()
+			.prompt(question)
+			.open()
+			.entrySet()
+			.stream()
+			.anyMatch(
+					(open) -> when.containsKey(open.getKey()) && open.getValue().containsAll(when.get(open.getKey())));
+	}
 
 }

@@ -27,11 +27,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Exhaustive
 class StepsIT extends BrowserTest {
 
-	private static final List<String> STEPS = List.of("workload", "sla", "read-scaling", "failure-tolerance", "environment");
+	private static final List<String> STEPS = List.of("workload", "sla", "read-scaling", "failure-tolerance",
+			"environment");
 
 	/**
-	 * Without a script, a form can't tell a click on the preselected option from no click.
-	 * Kubernetes and RHEL have no Ansible zip.
+	 * Without a script, a form can't tell a click on the preselected option from no
+	 * click. Kubernetes and RHEL have no Ansible zip.
 	 */
 	private static final String OTHER_OPTIONS = "[type=radio]:not(:checked, [value=kubernetes], [value^=rhel])";
 
@@ -60,7 +61,10 @@ class StepsIT extends BrowserTest {
 		Map<String, String> ofApi = Forms.unzipped(steps.request()
 			.post("/api/v1/bundle.zip", RequestOptions.create().setData(Map.of("answers", answers)))
 			.body());
-		assertThat(ofApi).as(answers.toString()).containsKey("answers.yaml").isEqualTo(zip(steps)).isEqualTo(zip(whole));
+		assertThat(ofApi).as(answers.toString())
+			.containsKey("answers.yaml")
+			.isEqualTo(zip(steps))
+			.isEqualTo(zip(whole));
 	}
 
 	@Test

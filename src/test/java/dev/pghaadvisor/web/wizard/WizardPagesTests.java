@@ -145,10 +145,10 @@ class WizardPagesTests {
 	}
 
 	@Test
-	void anUpdateRedrawsOnlyTheQuestionsThatChanged() {
-		assertThat(live("/advisor?criticality=lab", "/advisor")).bodyText()
-			.contains("id=\"now-rto\"", "id=\"suggested-backups\"")
-			.doesNotContain("id=\"now-work\"");
+	void anUpdateRedrawsOnlyItsOwnStep() {
+		assertThat(live("/advisor?step=sla&criticality=lab", "/advisor")).bodyText()
+			.contains("id=\"suggested-rto\"", "id=\"assumed-sla\"")
+			.doesNotContain("id=\"suggested-backups\"", "<input");
 	}
 
 	@Test

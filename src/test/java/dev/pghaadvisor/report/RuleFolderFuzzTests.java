@@ -148,7 +148,7 @@ class RuleFolderFuzzTests {
 		}
 		Path questionnaire = this.folder.resolve("questionnaire.yaml");
 		String option = "        - { id: 30s, label: 30 seconds, "
-				+ "meaning: \"Only applications that reconnect immediately can meet this limit.\" }\n";
+				+ "meaning: \"Applications must reconnect at once.\" }\n";
 		String shipped = Files.readString(questionnaire);
 		assertThat(shipped).contains(option);
 		Files.writeString(questionnaire, shipped.replace(option, option + option.replace("30", "10")));

@@ -45,8 +45,8 @@ class OneReportTests {
 		}
 		assertThat(all("property=\"og:\\w+\" content=\"([^\"]*)", step)).hasSize(2)
 			.allMatch((preview) -> preview.startsWith(verdict));
-		assertThat(all("<(?:strong class=\"unseen|p class=\"verdict)\">([^<]*)", get("/advisor" + query))).containsExactly(verdict,
-				verdict);
+		assertThat(all("<(?:strong class=\"unseen|p class=\"verdict)\">([^<]*)", get("/advisor" + query)))
+			.containsExactly(verdict, verdict);
 	}
 
 	@Test

@@ -80,8 +80,10 @@ class SmallZipRoutesTests {
 	@Test
 	void theStartPageLeadsToOneDemoAndEachDesignHasItsOwn() {
 		assertThat(this.mvc.get().uri("/")).bodyText().containsOnlyOnce("href=\"/advice/demo");
-		assertThat(this.mvc.get().uri("/advice/demo")).bodyText().contains("This demo has the full design", "docker compose up");
-		assertThat(this.mvc.get().uri("/advice/demo?criticality=internal")).bodyText().contains("This demo has the simple design");
+		assertThat(this.mvc.get().uri("/advice/demo")).bodyText()
+			.contains("This demo has the full design", "docker compose up");
+		assertThat(this.mvc.get().uri("/advice/demo?criticality=internal")).bodyText()
+			.contains("This demo has the simple design");
 	}
 
 	@Test

@@ -58,7 +58,8 @@ class SafeDefaultsTests {
 	void theWizardSuggestsBackupsAboveLab() {
 		assertThat(this.mvc.get().uri("/advisor?step=environment")).bodyText()
 			.contains("Suggested: Backup host", "We already have backups");
-		assertThat(this.mvc.get().uri("/advisor?step=environment&criticality=lab")).bodyText().contains("Suggested: No backups");
+		assertThat(this.mvc.get().uri("/advisor?step=environment&criticality=lab")).bodyText()
+			.contains("Suggested: No backups");
 		assertThat(answersFile("routing=pooling&workload=small")).contains("backups: host", "pooler: transaction",
 				"databaseCores: 2");
 		assertThat(answersFile("backups=none")).contains("backups: none");

@@ -50,7 +50,7 @@
   label: Outage limit
   derive:
     from: criticality
-    note: from what an outage costs
+    note: from how critical the database is
     options: { lab: minutes, internal: minutes }
     # Only an hour that the user chose can decide the design.
     cases:
@@ -80,7 +80,7 @@
     strict: each commit waits until a replica has it, so writes stop without one
   derive:
     from: criticality
-    note: from your limit for data loss, what an outage costs, your hosts and your platform
+    note: from your limit for data loss, how critical the database is, your hosts and your platform
     options: { internal: strict, business: strict, revenue: strict, mission-critical: strict }
     # Quorum commit needs Patroni 4, and strict mode a spare replica.
     # With zero loss, commits wait in any case, and the question above decides on strict mode.
@@ -170,7 +170,7 @@
     device: a device reboots a leader that hangs
   derive:
     from: criticality
-    note: from what an outage costs
+    note: from how critical the database is
     options: { business: softdog, revenue: by-need, mission-critical: by-need }
     # No host takes over automatically.
     cases:
@@ -183,7 +183,7 @@
   label: Backups
   derive:
     from: criticality
-    note: from what an outage costs
+    note: from how critical the database is
     options: { internal: host, business: host, revenue: host, mission-critical: host }
     cases:
       - { when: { criticality: [internal, business, revenue, mission-critical], network: [aws] }, then: s3 }
@@ -203,7 +203,7 @@
   assume:
     none: you set up your own alerts
     prometheus: you want alerts for Prometheus
-  derive: { from: criticality, note: from what an outage costs, options: { business: prometheus, revenue: prometheus, mission-critical: prometheus } }
+  derive: { from: criticality, note: from how critical the database is, options: { business: prometheus, revenue: prometheus, mission-critical: prometheus } }
 - question: postgresql
   label: PostgreSQL version
   assume:

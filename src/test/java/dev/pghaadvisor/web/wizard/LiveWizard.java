@@ -15,14 +15,16 @@ public final class LiveWizard {
 		return page.locator("#changed");
 	}
 
-	/** Opens the step that has an option, or the page with every question. */
+	/** Opens the step that has an option. */
 	public static void toStepOf(Page page, String option) {
+		page.locator("#show").waitFor();
 		for (int step = 1; page.locator("#" + option).count() == 0; step++) {
-			String link = (step <= page.locator(".topics > *").count()) ? ".topics > :nth-child(" + step + ")"
-					: "#other-view";
-			page.evaluate("window.left = true");
-			page.click(link);
-			page.waitForFunction("!window.left && document.readyState === 'complete'");
+			String current = ".topics > :nth-child(" + step + ")[aria-current]";
+			if (page.locator(current).count() == 0) {
+				page.click(".topics > :nth-child(" + step + ")");
+				page.locator(current).waitFor();
+				page.waitForLoadState();
+			}
 		}
 	}
 

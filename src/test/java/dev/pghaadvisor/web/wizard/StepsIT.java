@@ -32,9 +32,9 @@ class StepsIT extends BrowserTest {
 
 	/**
 	 * Without a script, a form can't tell a click on the preselected option from no
-	 * click. Kubernetes and RHEL have no Ansible zip.
+	 * click. Kubernetes, RHEL and too few hosts give no Ansible zip.
 	 */
-	private static final String OTHER_OPTIONS = "[type=radio]:not(:checked, [value=kubernetes], [value^=rhel])";
+	private static final String OTHER_OPTIONS = "[type=radio]:not(:checked, [value=kubernetes], [value^=rhel], #host-failures-two)";
 
 	@ParameterizedTest
 	@CsvSource({ "1, false", "2, false", "3, true" })
@@ -88,11 +88,11 @@ class StepsIT extends BrowserTest {
 	void aTopicOfTheReportOpensItsStepAndOneClickReturns() {
 		Page page = open(desktop().setJavaScriptEnabled(false));
 		page.navigate("/advice?criticality=revenue");
-		page.click(".report a[href$='step=read-scaling']");
-		page.check("#read-scaling-now");
+		page.click(".report a[href$='step=sla']");
+		page.check("#rpo-zero");
 		page.click("#show");
 
-		assertThat(page.url()).endsWith("/advice?criticality=revenue&read-scaling=now");
+		assertThat(page.url()).endsWith("/advice?criticality=revenue&rpo=zero");
 	}
 
 	private static void choose(Page page, String id, boolean script) {

@@ -267,7 +267,7 @@ class ReadingIT extends BrowserTest {
 		for (int width : List.of(718, 1280)) {
 			page.setViewportSize(width, 600);
 			assertThat(page.evaluate("() => getComputedStyle(document.querySelector('#panel')).position"))
-				.isIn("static", "relative");
+				.isEqualTo("static");
 			assertThat(page.evaluate(
 					"() => document.querySelector('#panel').scrollHeight - document.querySelector('#panel').clientHeight"))
 				.as("cut off at " + width)

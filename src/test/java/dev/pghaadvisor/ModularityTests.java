@@ -14,19 +14,20 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import dev.brokenfixture.BrokenFixture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.modulith.core.ApplicationModule;
+import org.springframework.modulith.core.ApplicationModules;
+
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.support.Exhaustive;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
-import org.springframework.modulith.core.ApplicationModule;
-import org.springframework.modulith.core.ApplicationModules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -100,7 +101,7 @@ class ModularityTests {
 		ArchRuleDefinition.noClasses()
 			.should()
 			.dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage("..advice.earlier..", "dev.pghaadvisor.advice")
-				.or(JavaClass.Predicates.belongToAnyOf(Intent.class, StatedRoles.class)))
+				.or(JavaClass.Predicates.belongToAnyOf(Intent.class, InventoryRequest.class, StatedRoles.class)))
 			.check(layouts);
 		assertThat(layouts.stream()
 			.flatMap((type) -> type.getCodeUnits().stream())

@@ -9,6 +9,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
+
 import dev.pghaadvisor.advice.intent.ImpliedAnswers;
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.layout.Layout;
@@ -23,6 +26,7 @@ import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.RoleSubnets;
 import dev.pghaadvisor.plan.inventory.AskedCluster;
+import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
@@ -32,9 +36,6 @@ import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.rules.RuleFileException;
-import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.function.SingletonSupplier;
 
 /** Evaluates answers, plans the cluster and forecasts its outages. */
 public final class Advisor {
@@ -136,7 +137,7 @@ public final class Advisor {
 	 * is invalid
 	 */
 	public Evaluation evaluate(Map<String, String> answers, Map<String, ?> inventory) {
-		return evaluate(Intent.of(Answers.of(questionnaire(), answers), inventory));
+		return evaluate(Intent.of(Answers.of(questionnaire(), answers), InventoryRequest.of(inventory)));
 	}
 
 	/** Every request arrives here, once it has been read. */
@@ -157,7 +158,7 @@ public final class Advisor {
 
 	/** Like {@link #evaluate}, with an explanation that is calculated on demand. */
 	public Recommendation consult(Map<String, String> answers, Map<String, ?> inventory) {
-		return consult(Intent.of(Answers.of(questionnaire(), answers), inventory));
+		return consult(Intent.of(Answers.of(questionnaire(), answers), InventoryRequest.of(inventory)));
 	}
 
 	public Recommendation consult(Intent asked) {

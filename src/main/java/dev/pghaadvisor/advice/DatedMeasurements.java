@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import org.jspecify.annotations.Nullable;
+
 import dev.pghaadvisor.advice.intent.ImpliedAnswers;
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.planner.PlanBuilder;
@@ -27,6 +29,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
 import dev.pghaadvisor.plan.shape.Nodes;
@@ -36,7 +39,6 @@ import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Decimal;
 import dev.pghaadvisor.text.Message;
-import org.jspecify.annotations.Nullable;
 
 /** Lab measurements, and whether each one matches the current generated files. */
 final class DatedMeasurements {
@@ -80,12 +82,14 @@ final class DatedMeasurements {
 	 */
 	static Optional<ClusterPlan> planRecording(RuleBook book, Map<String, String> answers, Nodes nodes) {
 		Answers recorded = Answers.recorded(book.questionnaire(), answers);
-		Intent asNew = ImpliedAnswers.addTo(Intent.of(recorded, inLab(new AskedCluster.New(nodes.design()))));
+		Intent asNew = ImpliedAnswers
+			.addTo(Intent.of(recorded, InventoryRequest.of(inLab(new AskedCluster.New(nodes.design())))));
 		return new Planner(book, asNew).layout().map((today) -> {
 			if (today.nodes().equals(nodes)) {
 				return new PlanBuilder(asNew, today).plan();
 			}
-			Intent asBuilt = Intent.of(asNew.answers(), new Built(nodes, today.shape().entry()).toMap());
+			Intent asBuilt = Intent.of(asNew.answers(),
+					InventoryRequest.of(new Built(nodes, today.shape().entry()).toMap()));
 			return new PlanBuilder(asBuilt, new Planner(book, asBuilt).layout().orElseThrow()).plan();
 		});
 	}

@@ -233,13 +233,14 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 	}
 
 	private List<Message> lostRequirements(Trial then) {
-		// One server misses a requirement by far more than the cluster that just misses it.
+		// One server misses a requirement by far more than the cluster that just misses
+		// it.
 		boolean givesUpFailover = then.nodes().single() && !this.current.nodes().single();
 		List<Message> lost = then.unmet()
 			.stream()
 			.filter(plan().advice().answers()::isAsked)
-			.filter((question) -> this.current.meets(question)
-					|| then.missed().contains(question) && (givesUpFailover || !this.current.missed().contains(question)))
+			.filter((question) -> this.current.meets(question) || then.missed().contains(question)
+					&& (givesUpFailover || !this.current.missed().contains(question)))
 			.map((question) -> Message.of("requirement." + question))
 			.toList();
 		if (lost.isEmpty()) {

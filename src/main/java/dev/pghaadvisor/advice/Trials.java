@@ -18,6 +18,7 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.RuleBook;
@@ -60,7 +61,8 @@ final class Trials {
 					.ifPresent((value) -> inventory.put(field.id(), value)));
 			// The answers of a kept layout already have the implied ones.
 			Optional<Trial> trial = cluster.isRecorded()
-					? plan(this.book, () -> Intent.of(answers.knowing(Map.of()).with(change), inventory))
+					? plan(this.book,
+							() -> Intent.of(answers.knowing(Map.of()).with(change), InventoryRequest.of(inventory)))
 					: plan(this.book, read(asked), inventory);
 			return trial.map((one) -> one.assuming(this.typed));
 		});
@@ -74,7 +76,7 @@ final class Trials {
 
 	/** Plans a request as {@link Advisor#evaluate} does, without its files. */
 	static Optional<Trial> plan(RuleBook book, Answers answers, Map<String, ?> inventory) {
-		return plan(book, () -> ImpliedAnswers.addTo(Intent.of(answers, inventory)));
+		return plan(book, () -> ImpliedAnswers.addTo(Intent.of(answers, InventoryRequest.of(inventory))));
 	}
 
 	private static Optional<Trial> plan(RuleBook book, Supplier<Intent> intent) {

@@ -70,7 +70,7 @@ final class OwnAnswers {
 	private static boolean describes(byte[] file, Advisor advisor, ClusterPlan plan) {
 		try {
 			ClusterRequest request = AnswersYaml.read(AnswersYaml.NAME, file).request();
-			if (!request.inventory().entrySet().containsAll(Built.of(plan.shape()).toMap().entrySet())) {
+			if (!request.inventory().fields().entrySet().containsAll(Built.of(plan.shape()).toMap().entrySet())) {
 				return false;
 			}
 			ClusterPlan alone = Advised.of(advisor, request)

@@ -3,6 +3,12 @@ package dev.pghaadvisor.advice;
 import java.util.List;
 import java.util.Map;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.component.cluster.patroni.SizeConcerns;
 import dev.pghaadvisor.component.entry.Pools;
@@ -15,11 +21,6 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Worded;
 import dev.pghaadvisor.yaml.YamlReader;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -98,6 +99,7 @@ class OwnSettingsTests {
 			.read(AnswersYaml.NAME, Components.bundle(own.plan(), Map.of()).file("answers.yaml").bytes())
 			.request()
 			.inventory()
+			.fields()
 			.get("postgresqlSettings");
 
 		assertThat(config(own).at("/postgresql/parameters/log_line_prefix").asString()).isEqualTo(value);

@@ -15,6 +15,7 @@ import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.request.Advised;
@@ -82,8 +83,8 @@ public final class Recommendations {
 
 	/** The advice that a recording's answers get, whatever the wizard suggests. */
 	public static Recommendation ofRecording(Advisor advisor, Evidence evidence) {
-		return advisor.consult(
-				Intent.of(Answers.recorded(advisor.questionnaire(), evidence.options()), Map.of("interface", "eth0")));
+		return advisor.consult(Intent.of(Answers.recorded(advisor.questionnaire(), evidence.options()),
+				InventoryRequest.of(Map.of("interface", "eth0"))));
 	}
 
 	/** The plan for a recording's answers and roles. */

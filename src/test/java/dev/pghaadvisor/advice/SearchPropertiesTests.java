@@ -12,6 +12,11 @@ import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import dev.pghaadvisor.advice.intent.ImpliedAnswers;
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.layout.Standing;
@@ -21,16 +26,13 @@ import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.survival.DataLoss;
 import dev.pghaadvisor.forecast.survival.Survival;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.settings.Watchdog;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Remedy;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Sweep;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -258,7 +260,8 @@ class SearchPropertiesTests {
 
 	private static Optional<Trial> trial(Map<String, String> answers) {
 		RuleBook book = ADVISOR.ruleBook();
-		return new Planner(book, ImpliedAnswers.addTo(Intent.of(Answers.of(book.questionnaire(), answers), Map.of())))
+		return new Planner(book,
+				ImpliedAnswers.addTo(Intent.of(Answers.of(book.questionnaire(), answers), InventoryRequest.EMPTY)))
 			.trial();
 	}
 

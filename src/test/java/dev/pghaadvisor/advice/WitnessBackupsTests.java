@@ -4,6 +4,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -13,9 +17,6 @@ import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.support.Worded;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import static dev.pghaadvisor.advice.OwnLayoutTests.inventory;
 import static dev.pghaadvisor.support.Sentences.existing;
@@ -59,7 +60,7 @@ class WitnessBackupsTests {
 		assertThat(bundle.file("report.md").text().split("## Why this design", 2)[0]).doesNotContain("+ 1 for backups",
 				"backup1", existing("and a backup host"), said("verdict.hosts.beside-backups"));
 		assertThat(saved.answers()).containsEntry("backups", "witness");
-		assertThat(Components.fingerprint(ADVISOR.consult(saved.answers(), saved.inventory()).plan()))
+		assertThat(Components.fingerprint(ADVISOR.consult(saved.answers(), saved.inventory().fields()).plan()))
 			.isEqualTo(Components.fingerprint(first.plan()));
 		assertThat(ADVISOR.withExampleAddresses(first).plan().allHosts()).hasSameSizeAs(first.plan().allHosts());
 	}

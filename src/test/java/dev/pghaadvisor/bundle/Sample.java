@@ -7,14 +7,15 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import org.springframework.util.function.SingletonSupplier;
+
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
+import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.ClusterRequest;
-
-import org.springframework.util.function.SingletonSupplier;
 
 import static dev.pghaadvisor.advice.Recommendations.ADVISOR;
 
@@ -86,10 +87,10 @@ public final class Sample {
 	public Sample with(Map<String, String> changes, Map<String, ?> fields) {
 		Map<String, String> answers = new HashMap<>(this.request.answers());
 		answers.putAll(changes);
-		Map<String, Object> inventory = new HashMap<>(this.request.inventory());
+		Map<String, Object> inventory = new HashMap<>(this.request.inventory().fields());
 		inventory.putAll(fields);
 		return new Sample(this.name + " " + changes,
-				new ClusterRequest(answers, inventory, null, this.request.files()));
+				new ClusterRequest(answers, InventoryRequest.of(inventory), null, this.request.files()));
 	}
 
 	public Sample asScriptZip() {

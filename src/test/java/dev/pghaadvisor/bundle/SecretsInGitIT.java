@@ -7,13 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.support.Command;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,7 +43,8 @@ class SecretsInGitIT {
 	@Test
 	void credentialsThatUsersSupply() throws IOException {
 		check(Persona.BRANCH_OFFICE.sample()
-			.with(Map.of("backups", "s3", "existing-data", "other"), Sample.EXISTING_ETCD.request().inventory())
+			.with(Map.of("backups", "s3", "existing-data", "other"),
+					Sample.EXISTING_ETCD.request().inventory().fields())
 			.bundle(),
 				OWN_CA + """
 						mkdir -p secrets/etcd

@@ -3,14 +3,15 @@ package dev.pghaadvisor.bundle;
 import java.util.List;
 import java.util.Map;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.request.Continuation;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,7 +56,7 @@ class WhoConnectsTests {
 		ClusterPlan running = plan(builtWith + "&network=aws");
 		ClusterRequest own = new ClusterRequest(Map.of("network", "aws"), this.inventory, null);
 		ClusterRequest again = Continuation.of(own, ADVISOR, running);
-		assertThat(sources(ADVISOR.evaluate(again.answers(), again.inventory()).plan(), 5432))
+		assertThat(sources(ADVISOR.evaluate(again.answers(), again.inventory().fields()).plan(), 5432))
 			.isEqualTo(sources(running, 5432));
 	}
 

@@ -49,7 +49,7 @@ class AnswersYamlTests {
 	void readsTheSameAnswersRegardlessOfHowTheFileWasSaved(byte[] file) {
 		ClusterRequest saved = AnswersYaml.read(AnswersYaml.NAME, file).request();
 		assertThat(saved.answers()).containsEntry("criticality", "internal").containsEntry("rto", "30s");
-		assertThat(saved.inventory()).containsEntry("cluster", "shop")
+		assertThat(saved.inventory().fields()).containsEntry("cluster", "shop")
 			.containsEntry("databaseMemoryGb", "32")
 			.containsEntry("hosts", List.of(Map.of("name", "db1", "address", "10.8.0.11")));
 	}

@@ -12,7 +12,7 @@ class TypedRequestTests {
 
 	@Test
 	void onlyAGeneratedFileNeedsItsAnswers() {
-		assertThat(read("inventory: {cluster: shop}").inventory()).containsEntry("cluster", "shop");
+		assertThat(read("inventory: {cluster: shop}").inventory().fields()).containsEntry("cluster", "shop");
 		assertThatIllegalArgumentException().isThrownBy(() -> read("inventory: {cluster: shop}\nrulesVersion: abc"))
 			.withMessageContaining("'answers:' is missing");
 	}

@@ -19,6 +19,17 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+
 import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.BundleFile;
@@ -41,16 +52,6 @@ import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.support.Sweep;
 import dev.pghaadvisor.support.Took;
 import dev.pghaadvisor.support.Work;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -151,7 +152,7 @@ class PairwiseIT {
 		for (Sample sample : named) {
 			ClusterRequest request = sample.request();
 			samples.add(Sample.of(sample.toString(), onAnImage(request.answers(), samples.size()))
-				.with(Map.of(), request.inventory()));
+				.with(Map.of(), request.inventory().fields()));
 		}
 		if (Sweep.WHOLE) {
 			List.copyOf(samples).forEach((sample) -> runningInTheRulesSize(sample).ifPresent(samples::add));

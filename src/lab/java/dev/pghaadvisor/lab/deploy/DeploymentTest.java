@@ -5,6 +5,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import tools.jackson.databind.JsonNode;
+
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.lab.Lab;
@@ -18,18 +30,6 @@ import dev.pghaadvisor.lab.record.Recording;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.shape.Role;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtendWith;
-import tools.jackson.databind.JsonNode;
-
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -98,7 +98,7 @@ abstract class DeploymentTest {
 	/** Selects the persona and sets inventory fields in the API's format. */
 	final void take(Persona persona, Map<String, Object> inventory) {
 		this.persona = persona;
-		this.inventory = persona.sample().with(Map.of(), inventory).request().inventory();
+		this.inventory = persona.sample().with(Map.of(), inventory).request().inventory().fields();
 		this.plan = persona.plan(inventory);
 		this.stopwatch = new Stopwatch(persona.shape());
 	}

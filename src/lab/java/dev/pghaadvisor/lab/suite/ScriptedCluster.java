@@ -16,6 +16,11 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.test.web.servlet.assertj.MvcTestResult;
+import org.springframework.util.ClassUtils;
+import tools.jackson.databind.json.JsonMapper;
+
 import dev.pghaadvisor.AdvisorApplication;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.lab.LabOption;
@@ -36,11 +41,6 @@ import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.support.Command;
 import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.web.Forms;
-import tools.jackson.databind.json.JsonMapper;
-
-import org.springframework.test.web.servlet.assertj.MockMvcTester;
-import org.springframework.test.web.servlet.assertj.MvcTestResult;
-import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -84,21 +84,23 @@ final class ScriptedCluster implements AutoCloseable {
 		this.platform = Ansible.of(LabOption.ANSIBLE.value(), wanted).hostsFor(wanted);
 		answers.put("platform", this.platform.id());
 		ClusterPlan plan = Advised
-			.of(Recommendations.ADVISOR, new ClusterRequest(answers, request.inventory(), request.rulesVersion()))
+			.of(Recommendations.ADVISOR,
+					new ClusterRequest(answers, request.inventory().fields(), request.rulesVersion()))
 			.recommendation()
 			.plan();
 		Stream.concat(Stream.of(plan), OtherSite.of(plan).map(OtherSite::plan).stream())
 			.flatMap((site) -> site.allHosts().stream())
 			.forEach((host) -> this.addresses.put(host.name().value(), host.address().value()));
-		int walDiskGb = Integer.parseInt(request.inventory().getOrDefault("walDiskGb", LARGEST_DISK_GB).toString());
+		int walDiskGb = Integer
+			.parseInt(request.inventory().fields().getOrDefault("walDiskGb", LARGEST_DISK_GB).toString());
 		System.out.println("Booting " + this.addresses.keySet() + " with " + this.platform.title());
 		this.servers = Servers.boot(this.platform, this.addresses, plan.inventory().networkInterface().value(),
 				Math.min(LARGEST_DISK_GB, 4 * walDiskGb), recommendedDisks(plan));
 		this.servers.enclosure()
 			.script("mkdir \"$2\"; cd \"$1\"; cp -r suites scripts releases \"$2\"; chmod -R a+rX \"$2\"",
 					Suite.FOLDER.toAbsolutePath().getParent().toString(), this.servers.place("resources"));
-		this.servers.give(AnswersYaml.NAME,
-				JsonMapper.shared().writeValueAsBytes(Map.of("answers", answers, "inventory", request.inventory())));
+		this.servers.give(AnswersYaml.NAME, JsonMapper.shared()
+			.writeValueAsBytes(Map.of("answers", answers, "inventory", request.inventory().fields())));
 		this.servers.give("seed", LabOption.SEED.value().getBytes(StandardCharsets.UTF_8));
 		if (LabOption.ZIP.given()) {
 			this.servers.give("answers.zip", Files.readAllBytes(Path.of(LabOption.ZIP.value())));
@@ -214,7 +216,7 @@ final class ScriptedCluster implements AutoCloseable {
 	private void generate(String name, String files) {
 		ClusterRequest request = AnswersYaml.read(name + ".yaml", this.servers.take(name + ".yaml")).request();
 		Map<String, Object> body = new HashMap<>(
-				Map.of("answers", request.answers(), "inventory", request.inventory()));
+				Map.of("answers", request.answers(), "inventory", request.inventory().fields()));
 		if (request.rulesVersion() != null) {
 			body.put("rulesVersion", request.rulesVersion());
 		}

@@ -9,6 +9,11 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.commons.support.ReflectionSupport;
+
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.lab.Lab;
@@ -20,10 +25,6 @@ import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Requirement;
 import dev.pghaadvisor.support.Requires;
 import dev.pghaadvisor.support.TimeLimited;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -44,7 +45,7 @@ class SuiteTests {
 	@Requires(Requirement.BASH)
 	void aSuiteHasAClusterAndValidScripts(String name) throws IOException {
 		Suite suite = Suite.scripted(name);
-		assertThat(ADVISOR.consult(suite.request().answers(), suite.request().inventory()).plan()).isNotNull();
+		assertThat(ADVISOR.consult(suite.request().answers(), suite.request().inventory().fields()).plan()).isNotNull();
 		assertThat(suite.purpose()).as("the comment in the first line of answers.yaml").endsWith(".");
 		assertThat(suite.scripts()).isNotEmpty();
 		for (String script : suite.scripts()) {

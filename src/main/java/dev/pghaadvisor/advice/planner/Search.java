@@ -40,7 +40,7 @@ final class Search {
 		this.open = new OpenAnswers(intent);
 		this.preferred = this.open.preferred();
 		this.suggestsProbes = !intent.isSettled();
-		this.typed = RestoreInputs.in(intent.fields());
+		this.typed = RestoreInputs.in(intent.inventory());
 	}
 
 	Answers preferredAnswers() {

@@ -22,13 +22,14 @@ public final class BalancerSubnets {
 	 * Adds the hosts' subnets to the default, which is the application subnets.
 	 * @param fields the fields that the inventory was read from
 	 */
-	public static Inventory assume(Shape shape, Inventory inventory, Map<String, Object> fields) {
+	public static Inventory assume(Shape shape, Inventory inventory, InventoryRequest request) {
 		if (inventory.isExample() || !inventory.get(InventoryFields.BALANCER_CIDRS).isEmpty()) {
 			return inventory;
 		}
 		List<Cidr> applications = inventory.applicationCidrs();
 		List<Cidr> both = Cidr
-			.widest(Stream.concat(applications.stream(), InventoryReader.hostSubnets(shape, fields).stream()).toList());
+			.widest(Stream.concat(applications.stream(), InventoryReader.hostSubnets(shape, request.fields()).stream())
+				.toList());
 		if (applications.containsAll(both) || both.size() > InventoryFields.MAX_CIDRS) {
 			return inventory;
 		}

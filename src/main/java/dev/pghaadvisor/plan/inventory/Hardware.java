@@ -1,6 +1,5 @@
 package dev.pghaadvisor.plan.inventory;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -28,12 +27,9 @@ public record Hardware(int memoryGb, int cores, int walDiskGb) {
 	}
 
 	/** Fills in the fields that an inventory omits. */
-	public Map<String, Object> into(Map<String, ?> inventory) {
-		Map<String, Object> filled = new LinkedHashMap<>(inventory);
-		Map.of(InventoryFields.DATABASE_MEMORY_GB, this.memoryGb, InventoryFields.DATABASE_CORES, this.cores,
-				InventoryFields.WAL_DISK_GB, this.walDiskGb)
-			.forEach((field, value) -> filled.putIfAbsent(field.id(), value));
-		return filled;
+	public InventoryRequest into(InventoryRequest inventory) {
+		return inventory.withDefaults(Map.of(InventoryFields.DATABASE_MEMORY_GB.id(), this.memoryGb,
+				InventoryFields.DATABASE_CORES.id(), this.cores, InventoryFields.WAL_DISK_GB.id(), this.walDiskGb));
 	}
 
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public record RestoreInputs(Optional<Integer> gigabytes, Optional<Integer> linkMbit) {
 
-	public static RestoreInputs in(Map<String, ?> inventory) {
+	public static RestoreInputs in(InventoryRequest inventory) {
 		return new RestoreInputs(StatedSize.in(inventory), StatedSize.backupLinkIn(inventory));
 	}
 

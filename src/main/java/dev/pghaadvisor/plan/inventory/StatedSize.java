@@ -3,9 +3,10 @@ package dev.pghaadvisor.plan.inventory;
 import java.util.Map;
 import java.util.Optional;
 
+import org.jspecify.annotations.Nullable;
+
 import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.questionnaire.Answers;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The database's size in GB. It is read before the rest of the inventory, because it also
@@ -30,13 +31,13 @@ public final class StatedSize {
 	}
 
 	/** Returns empty for an invalid size too, which the inventory refuses later. */
-	public static Optional<Integer> in(Map<String, ?> inventory) {
-		return valid(inventory.get(FIELD), Measure.DATA, MOST);
+	public static Optional<Integer> in(InventoryRequest inventory) {
+		return valid(inventory.fields().get(FIELD), Measure.DATA, MOST);
 	}
 
 	/** The bandwidth at which that size is restored. */
-	static Optional<Integer> backupLinkIn(Map<String, ?> inventory) {
-		return valid(inventory.get(InventoryFields.BACKUP_LINK_MBIT.id()), Measure.MBIT, FASTEST_LINK_MBIT);
+	static Optional<Integer> backupLinkIn(InventoryRequest inventory) {
+		return valid(inventory.fields().get(InventoryFields.BACKUP_LINK_MBIT.id()), Measure.MBIT, FASTEST_LINK_MBIT);
 	}
 
 	private static Optional<Integer> valid(@Nullable Object given, Measure measure, int most) {

@@ -9,6 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import jakarta.servlet.http.HttpServletRequest;
+import org.springframework.http.MediaType;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Named;
@@ -19,16 +30,6 @@ import dev.pghaadvisor.request.RequestVersion;
 import dev.pghaadvisor.web.server.FilesParameter;
 import dev.pghaadvisor.yaml.FileText;
 import dev.pghaadvisor.yaml.YamlReader;
-import jakarta.servlet.http.HttpServletRequest;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.StreamReadFeature;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-
-import org.springframework.http.MediaType;
 
 /** Reads a request body, which is JSON or an answers.yaml. */
 final class ApiRequest {
@@ -172,7 +173,8 @@ final class ApiRequest {
 			throw ApiRefusal.badRequest("The request doesn't match the documented format.",
 					errors.stream().limit(MAX_ERRORS).toList());
 		}
-		return new ClusterRequest(answers, inventory, root.path(RULES_VERSION).stringValue(null), files.orElseThrow());
+		return new ClusterRequest(answers, InventoryRequest.of(inventory), root.path(RULES_VERSION).stringValue(null),
+				files.orElseThrow());
 	}
 
 	private static Map<String, String> answers(JsonNode node, List<InputError> errors) {

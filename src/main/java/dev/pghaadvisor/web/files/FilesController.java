@@ -7,25 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.advice.fit.FactsCode;
-import dev.pghaadvisor.plan.inventory.AskedCluster;
-import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
-import dev.pghaadvisor.plan.inventory.StatedSize;
-import dev.pghaadvisor.plan.shape.BundleKind;
-import dev.pghaadvisor.questionnaire.InvalidAnswersException;
-import dev.pghaadvisor.request.RequestVersion;
-import dev.pghaadvisor.web.input.AssumptionForm;
-import dev.pghaadvisor.web.input.Draft;
-import dev.pghaadvisor.web.input.Drafts;
-import dev.pghaadvisor.web.input.GivenAnswers;
-import dev.pghaadvisor.web.server.ErrorPages;
-import dev.pghaadvisor.web.server.FilesParameter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -36,6 +20,23 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
+
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.advice.Recommendation;
+import dev.pghaadvisor.advice.fit.FactsCode;
+import dev.pghaadvisor.plan.inventory.AskedCluster;
+import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
+import dev.pghaadvisor.plan.inventory.InventoryRequest;
+import dev.pghaadvisor.plan.inventory.StatedSize;
+import dev.pghaadvisor.plan.shape.BundleKind;
+import dev.pghaadvisor.questionnaire.InvalidAnswersException;
+import dev.pghaadvisor.request.RequestVersion;
+import dev.pghaadvisor.web.input.AssumptionForm;
+import dev.pghaadvisor.web.input.Draft;
+import dev.pghaadvisor.web.input.Drafts;
+import dev.pghaadvisor.web.input.GivenAnswers;
+import dev.pghaadvisor.web.server.ErrorPages;
+import dev.pghaadvisor.web.server.FilesParameter;
 
 /**
  * Previews the files for a set of answers, with the example inventory. Nothing is stored.
@@ -111,7 +112,7 @@ class FilesController {
 				&& !RequestVersion.isValid(answers.remove(RequestVersion.KEY))) {
 			throw new InvalidAnswersException(List.of(RequestVersion.UNKNOWN));
 		}
-		Map<String, String> built = new LinkedHashMap<>(AskedCluster.read(answers).toMap());
+		Map<String, String> built = new LinkedHashMap<>(AskedCluster.read(InventoryRequest.of(answers)).toMap());
 		answers.keySet().removeAll(built.keySet());
 		Optional.ofNullable(answers.remove(StatedSize.FIELD)).ifPresent((size) -> built.put(StatedSize.FIELD, size));
 		return AssumptionForm.applied(this.advisor, this.advisor.consult(answers, built), query);

@@ -11,9 +11,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
+import org.springframework.util.StringUtils;
+import org.springframework.web.util.UriComponentsBuilder;
+import org.springframework.web.util.UriUtils;
+
 import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
+import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.questionnaire.Answers;
@@ -24,13 +32,6 @@ import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.request.RequestVersion;
 import dev.pghaadvisor.text.InvalidInputException;
 import dev.pghaadvisor.text.Message;
-import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.LinkedMultiValueMap;
-import org.springframework.util.MultiValueMap;
-import org.springframework.util.StringUtils;
-import org.springframework.web.util.UriComponentsBuilder;
-import org.springframework.web.util.UriUtils;
 
 /**
  * Answers from a query string. Links can be old or mistyped, so each invalid answer falls
@@ -135,7 +136,7 @@ public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integ
 	/** Returns empty if the size or the entry point doesn't exist. */
 	private static Optional<AskedCluster> cluster(Map<String, ?> fields) {
 		try {
-			return Optional.of(AskedCluster.read(fields));
+			return Optional.of(AskedCluster.read(InventoryRequest.of(fields)));
 		}
 		catch (InvalidInventoryException ex) {
 			return Optional.empty();
@@ -171,9 +172,9 @@ public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integ
 	}
 
 	/** Adds the layout and the size that an inventory states. */
-	public GivenAnswers withInventory(Map<String, ?> inventory) {
-		return new GivenAnswers(this.answers, cluster(inventory).orElse(this.cluster), StatedSize.in(inventory),
-				this.replaced, this.canonical);
+	public GivenAnswers withInventory(InventoryRequest inventory) {
+		return new GivenAnswers(this.answers, cluster(inventory.fields()).orElse(this.cluster),
+				StatedSize.in(inventory), this.replaced, this.canonical);
 	}
 
 	public GivenAnswers with(Answers others) {

@@ -3,6 +3,17 @@ package dev.pghaadvisor.web.landing;
 import java.io.IOException;
 import java.util.List;
 
+import jakarta.servlet.http.HttpServletResponse;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.multipart.MultipartFile;
+
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.earlier.EarlierAnswers;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
@@ -14,17 +25,6 @@ import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.TypedInventory;
 import dev.pghaadvisor.web.wizard.HostsPage;
-import jakarta.servlet.http.HttpServletResponse;
-
-import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
-import org.springframework.stereotype.Controller;
-import org.springframework.ui.Model;
-import org.springframework.util.LinkedMultiValueMap;
-import org.springframework.util.MultiValueMap;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.multipart.MultipartFile;
 
 /**
  * Reloads the answers from a bundle's answers.yaml. Nothing is stored, and names and
@@ -73,7 +73,7 @@ class AnswersFileController {
 		model.addAttribute("unasked", migrated.unasked());
 		EarlierAnswers request = saved.isGenerated(migrated) ? migrated.spelledOut(this.advisor.ruleBook()) : migrated;
 		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>();
-		typed.setAll(TypedInventory.fields(request.inventory()));
+		typed.setAll(TypedInventory.fields(request.inventory().fields()));
 		GivenAnswers given = GivenAnswers
 			.of(this.advisor.questionnaire(), MultiValueMap.fromSingleValue(request.stated()))
 			.withInventory(request.inventory());

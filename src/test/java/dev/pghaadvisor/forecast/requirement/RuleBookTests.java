@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+import org.junit.jupiter.api.Test;
+
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.component.Components;
@@ -16,6 +18,7 @@ import dev.pghaadvisor.forecast.outage.Forecasts;
 import dev.pghaadvisor.forecast.outage.OutageBound;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Option;
@@ -26,7 +29,6 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Preset;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Exhaustive;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -124,9 +126,9 @@ class RuleBookTests {
 	}
 
 	private static Optional<ClusterPlan> plan(Map<String, String> answers) {
-		return Optional.ofNullable(
-				Recommendations.ADVISOR.evaluate(Intent.of(Answers.recorded(BOOK.questionnaire(), answers), Map.of()))
-					.plan());
+		return Optional.ofNullable(Recommendations.ADVISOR
+			.evaluate(Intent.of(Answers.recorded(BOOK.questionnaire(), answers), InventoryRequest.EMPTY))
+			.plan());
 	}
 
 }

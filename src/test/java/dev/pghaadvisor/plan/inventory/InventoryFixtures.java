@@ -23,7 +23,7 @@ final class InventoryFixtures {
 
 	static List<InputError> errors(Shape shape, Map<String, ?> json) {
 		InvalidInventoryException ex = catchThrowableOfType(InvalidInventoryException.class,
-				() -> Inventory.parse(shape, AskedCluster.read(json), json));
+				() -> Inventory.parse(shape, AskedCluster.read(InventoryRequest.of(json)), json));
 		assertThat(ex).isNotNull();
 		return ex.errors();
 	}

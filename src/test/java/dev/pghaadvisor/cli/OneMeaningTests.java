@@ -15,6 +15,17 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.http.MediaType;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Evaluation;
 import dev.pghaadvisor.advice.Recommendation;
@@ -32,20 +43,9 @@ import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
+import dev.pghaadvisor.web.input.FormValues;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.TypedInventory;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.http.MediaType;
-import org.springframework.test.web.servlet.assertj.MockMvcTester;
-import org.springframework.util.MultiValueMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -137,7 +137,7 @@ class OneMeaningTests {
 		int left = Sweep.cases(3, 25);
 		while (left > 0) {
 			Map<String, String> answers = SeededAnswers.next(random);
-			Draft wizard = this.drafts.ofLink(MultiValueMap.fromSingleValue(clicked(answers)));
+			Draft wizard = this.drafts.ofLink(FormValues.of(clicked(answers)));
 			if (wizard.recommendation().hasBundle()) {
 				left--;
 				compare(answers, wizard, wrong);
@@ -152,7 +152,7 @@ class OneMeaningTests {
 		hosts.remove("design");
 		Map<String, String> form = wizard.fields();
 		form.putAll(TypedInventory.fields(hosts));
-		Recommendation typed = this.drafts.ofForm(MultiValueMap.fromSingleValue(form)).recommendation();
+		Recommendation typed = this.drafts.ofForm(FormValues.of(form)).recommendation();
 		Set<String> outlines = new TreeSet<>(List.of(outline(advised), outline(typed)));
 		Set<Synchronous> modes = new HashSet<>(List.of(advised.plan().synchronous(), typed.plan().synchronous()));
 		for (Map<String, Object> inventory : List.of(Map.<String, Object>of(), hosts)) {
@@ -244,11 +244,10 @@ class OneMeaningTests {
 	@Test
 	void aChosenDesignKeepsItsModeWhenTheFormAddsHosts() {
 		Map<String, String> form = this.drafts
-			.ofLink(MultiValueMap.fromSingleValue(Recommendations.answers("rpo=minutes&design=simple")))
+			.ofLink(FormValues.of(Recommendations.answers("rpo=minutes&design=simple")))
 			.fields();
 		form.putAll(TypedInventory.fields(Recommendations.hosts("", "", "")));
-		assertThat(this.drafts.ofForm(MultiValueMap.fromSingleValue(form)).recommendation().plan().synchronous().on())
-			.isFalse();
+		assertThat(this.drafts.ofForm(FormValues.of(form)).recommendation().plan().synchronous().on()).isFalse();
 	}
 
 	@Test

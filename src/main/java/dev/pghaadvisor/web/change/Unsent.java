@@ -10,8 +10,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.request.Printable;
-
-import org.springframework.util.MultiValueMap;
+import dev.pghaadvisor.web.input.FormValues;
 
 /**
  * What the user has entered for changes that aren't previewed yet. All changes share one
@@ -34,17 +33,17 @@ record Unsent(Map<String, String> values, List<String> declined) {
 	/**
 	 * @param shown the change that the submitted page showed
 	 */
-	static Unsent of(MultiValueMap<String, String> form, PendingChange shown) {
+	static Unsent of(FormValues form, PendingChange shown) {
 		Map<String, String> filled = Map.of("postgresqlSettings", shown.ownSettings(), "edited", shown.wantedText());
-		Map<String, String> values = new HashMap<>(form.toSingleValueMap());
+		Map<String, String> values = new HashMap<>(form.toMap());
 		values.keySet()
 			.removeIf((name) -> !CHOICES.contains(name)
 					&& Stream.of(Action.values()).noneMatch((action) -> action.texts().contains(name)));
 		values.replaceAll((name, value) -> Printable.seen(value).replace("\r\n", "\n"));
 		values.entrySet()
 			.removeIf((field) -> field.getValue().strip().equals(filled.getOrDefault(field.getKey(), "").strip()));
-		List<String> declined = new ArrayList<>(form.getOrDefault("suggested", List.of()));
-		declined.removeAll(form.getOrDefault("take", List.of()));
+		List<String> declined = new ArrayList<>(form.all("suggested"));
+		declined.removeAll(form.all("take"));
 		return new Unsent(values, declined);
 	}
 

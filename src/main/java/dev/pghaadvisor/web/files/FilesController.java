@@ -13,13 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
-import org.springframework.util.LinkedMultiValueMap;
-import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestParam;
 
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
@@ -34,6 +31,7 @@ import dev.pghaadvisor.request.RequestVersion;
 import dev.pghaadvisor.web.input.AssumptionForm;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
+import dev.pghaadvisor.web.input.FormValues;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.server.ErrorPages;
 import dev.pghaadvisor.web.server.FilesParameter;
@@ -69,13 +67,12 @@ class FilesController {
 	 * errors.
 	 */
 	@GetMapping({ "/advice/files", "/advice/files/{*path}" })
-	String page(@PathVariable(required = false) @Nullable String path,
-			@RequestParam MultiValueMap<String, String> query, Model model, HttpServletRequest request) {
-		Map<String, String> all = new LinkedHashMap<>(query.toSingleValueMap());
-		all.remove(FilesPage.BESIDE);
-		all.remove(FilesParameter.NAME);
+	String page(@PathVariable(required = false) @Nullable String path, FormValues query, Model model,
+			HttpServletRequest request) {
+		Map<String, String> all = query.without(BESIDE_ANSWERS::contains).toMap();
 		String back = GivenAnswers.link("/advice", all);
-		GivenAnswers given = given(query);
+		GivenAnswers given = GivenAnswers.of(this.advisor.questionnaire(),
+				query.without(FilesController::isBesideAnswers));
 		Draft draft = this.drafts.ofLink(given, query);
 		Recommendation recommendation = draft.recommendation();
 		if (!given.replaced().isEmpty() || !recommendation.hasBundle()) {
@@ -85,29 +82,27 @@ class FilesController {
 		model.addAttribute("next", GivenAnswers.link("/advice/hosts", all));
 		BundleKind kind = FilesParameter.of(request);
 		String page = FilesPage.show(this.downloads.files(this.downloads.inZip(recommendation, kind)), path,
-				query.getFirst(FilesPage.BESIDE),
+				query.first(FilesPage.BESIDE),
 				new FileLinks("/advice/files/", "/advice/raw/", FilesPage.query(all, kind)), model);
 		FilesPage.addDraft(draft, all, kind, model);
 		return page;
 	}
 
 	@GetMapping("/advice/raw/{*path}")
-	ResponseEntity<byte[]> raw(@PathVariable String path, @RequestParam MultiValueMap<String, String> query,
-			HttpServletRequest request) {
+	ResponseEntity<byte[]> raw(@PathVariable String path, FormValues query, HttpServletRequest request) {
 		Recommendation recommendation = this.downloads.inZip(recommendation(query), FilesParameter.of(request));
 		return Downloads.text(this.downloads.files(recommendation), path);
 	}
 
 	@GetMapping("/advice/bundle.zip")
-	ResponseEntity<byte[]> zip(@RequestParam MultiValueMap<String, String> query, HttpServletRequest request) {
+	ResponseEntity<byte[]> zip(FormValues query, HttpServletRequest request) {
 
 		return this.downloads.zip(recommendation(query), request);
 	}
 
 	/** Rejects invalid answers so that a download never silently uses defaults. */
-	private Recommendation recommendation(MultiValueMap<String, String> query) {
-		Map<String, String> answers = new LinkedHashMap<>(query.toSingleValueMap());
-		answers.keySet().removeIf(FilesController::isBesideAnswers);
+	private Recommendation recommendation(FormValues query) {
+		Map<String, String> answers = query.without(FilesController::isBesideAnswers).toMap();
 		if (!this.advisor.questionnaire().asks(RequestVersion.KEY)
 				&& !RequestVersion.isValid(answers.remove(RequestVersion.KEY))) {
 			throw new InvalidAnswersException(List.of(RequestVersion.UNKNOWN));
@@ -132,12 +127,6 @@ class FilesController {
 
 	private static boolean isBesideAnswers(String name) {
 		return BESIDE_ANSWERS.contains(name) || name.startsWith("assume-") || name.equals(FactsCode.PARAMETER);
-	}
-
-	private GivenAnswers given(MultiValueMap<String, String> query) {
-		MultiValueMap<String, String> answers = new LinkedMultiValueMap<>(query);
-		answers.keySet().removeIf(FilesController::isBesideAnswers);
-		return GivenAnswers.of(this.advisor.questionnaire(), answers);
 	}
 
 }

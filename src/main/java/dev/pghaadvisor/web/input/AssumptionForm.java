@@ -11,6 +11,9 @@ import java.util.function.DoubleConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
+
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.fit.FactsCode;
@@ -22,11 +25,6 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.text.Decimal;
 import dev.pghaadvisor.text.Message;
-import org.jspecify.annotations.Nullable;
-
-import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.util.LinkedMultiValueMap;
-import org.springframework.util.MultiValueMap;
 
 /**
  * Form for the availability assumptions. Typed values are kept in the link, even if they
@@ -61,7 +59,7 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 
 	}
 
-	public static AssumptionForm of(@Nullable ClusterPlan plan, MultiValueMap<String, String> query) {
+	public static AssumptionForm of(@Nullable ClusterPlan plan, FormValues query) {
 		Reader reader = new Reader(query);
 		if (plan == null) {
 			return new AssumptionForm(List.of(), reader.raw(), TypedAssumptions.NONE, true);
@@ -88,16 +86,13 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 	}
 
 	/** Judges a cluster with the assumptions among the parameters. */
-	public static Recommendation applied(Advisor advisor, Recommendation recommendation,
-			MultiValueMap<String, String> query) {
+	public static Recommendation applied(Advisor advisor, Recommendation recommendation, FormValues query) {
 		return advisor.assuming(recommendation, of(recommendation.plan(), query).typed());
 	}
 
 	/** A link's parameters without the assumptions. */
-	public static MultiValueMap<String, String> without(MultiValueMap<String, String> query) {
-		MultiValueMap<String, String> rest = new LinkedMultiValueMap<>(query);
-		rest.keySet().removeAll(names());
-		return rest;
+	public static FormValues without(FormValues query) {
+		return query.without(names()::contains);
 	}
 
 	private static List<String> names() {
@@ -132,13 +127,13 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 
 	private static final class Reader {
 
-		private final MultiValueMap<String, String> query;
+		private final FormValues query;
 
 		private final Map<String, String> carried = new LinkedHashMap<>();
 
 		private boolean canonical = true;
 
-		Reader(MultiValueMap<String, String> query) {
+		Reader(FormValues query) {
 			this.query = query;
 		}
 
@@ -146,7 +141,7 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 		Map<String, String> raw() {
 			Map<String, String> raw = new LinkedHashMap<>();
 			for (String name : names()) {
-				String value = this.query.getFirst(name);
+				String value = this.query.first(name);
 				if (value != null && !value.isBlank()) {
 					raw.put(name, Printable.seen(value));
 				}
@@ -155,7 +150,7 @@ public record AssumptionForm(List<Group> groups, Map<String, String> carried, Ty
 		}
 
 		FormField field(String name, Message label, double usual, int most, DoubleConsumer taker) {
-			List<String> values = this.query.getOrDefault(name, List.of());
+			List<String> values = this.query.all(name);
 			String typed = values.isEmpty() ? "" : Printable.seen(values.get(0)).strip();
 			Decimal byDefault = new Decimal(BigDecimal.valueOf(usual)).trimmed();
 			boolean time = name.endsWith(MINUTES);

@@ -2,7 +2,6 @@ package dev.pghaadvisor.web.input;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,9 +14,6 @@ import dev.pghaadvisor.questionnaire.Typed;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.text.Message;
 
-import org.springframework.util.LinkedMultiValueMap;
-import org.springframework.util.MultiValueMap;
-
 /**
  * A value of an older report or an answers.yaml, which doesn't say whether the user
  * entered it.
@@ -26,9 +22,6 @@ public record CarriedOver(String name, Message label, Message value, boolean ans
 
 	/** The form field that lists the names of such values. */
 	public static final String FIELD = "carriedOver";
-
-	/** The button that drops the values that it lists. */
-	static final String AGAIN = "deriveAgain";
 
 	private static final List<InventoryField<?>> DERIVED = List.of(InventoryFields.APPLICATION_CIDRS,
 			InventoryFields.MONITORING_CIDRS, InventoryFields.VIRTUAL_ROUTER_ID, InventoryFields.DATABASE_MEMORY_GB,
@@ -47,30 +40,21 @@ public record CarriedOver(String name, Message label, Message value, boolean ans
 	}
 
 	public static List<CarriedOver> in(Draft draft) {
-		MultiValueMap<String, String> typed = draft.table().fields();
-		List<String> names = Typed.list(Objects.toString(typed.getFirst(FIELD), ""));
+		FormValues typed = draft.table().posted();
+		List<String> names = Typed.list(typed.text(FIELD));
 		Answers answers = draft.given().answers();
-		return Stream
-			.concat(answers.questionnaire()
-				.prompts()
-				.stream()
-				.filter((prompt) -> names.contains(prompt.question()))
-				.map((prompt) -> new CarriedOver(prompt.question(), prompt.shortLabel(),
-						answers.answer(prompt.question()).label(), true)),
-					DERIVED.stream()
-						.filter((field) -> names.contains(field.id()) && typed.containsKey(field.id()))
-						.map((field) -> new CarriedOver(field.id(), field.label(),
-								Message.plain(Printable.seen(String.valueOf(typed.getFirst(field.id())))), false)))
+		return Stream.concat(
+				answers.questionnaire()
+					.prompts()
+					.stream()
+					.filter((prompt) -> names.contains(prompt.question()))
+					.map((prompt) -> new CarriedOver(prompt.question(), prompt.shortLabel(),
+							answers.answer(prompt.question()).label(), true)),
+				DERIVED.stream()
+					.filter((field) -> names.contains(field.id()) && typed.isFilled(field.id()))
+					.map((field) -> new CarriedOver(field.id(), field.label(),
+							Message.plain(Printable.seen(typed.text(field.id()))), false)))
 			.toList();
-	}
-
-	static MultiValueMap<String, String> derivedAgain(MultiValueMap<String, String> form) {
-		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>(form);
-		String names = form.getFirst(AGAIN);
-		if (names != null) {
-			Typed.list(names).forEach(typed::remove);
-		}
-		return typed;
 	}
 
 }

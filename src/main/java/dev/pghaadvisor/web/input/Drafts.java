@@ -2,47 +2,28 @@ package dev.pghaadvisor.web.input;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import org.springframework.stereotype.Component;
+
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.KeptServer;
-import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
-import dev.pghaadvisor.plan.inventory.StatedRoles;
+import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.inventory.StatedSize;
-import dev.pghaadvisor.plan.network.EtcdEndpoint;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.text.Message;
 
-import org.springframework.stereotype.Component;
-import org.springframework.util.LinkedMultiValueMap;
-import org.springframework.util.MultiValueMap;
-import org.springframework.util.StringUtils;
-
 /** Reads a draft from a link or a form. */
 @Component
 public class Drafts {
-
-	/**
-	 * A button whose value is the link to other answers. Unlike that link, it keeps the
-	 * hosts.
-	 */
-	private static final String INSTEAD = "instead";
-
-	/**
-	 * The button that continues without a backup host, whatever the form has selected.
-	 */
-	private static final String WITHOUT_BACKUPS = "withoutBackups";
 
 	private final Advisor advisor;
 
@@ -57,53 +38,47 @@ public class Drafts {
 		this.advisor = advisor;
 	}
 
-	public Draft ofLink(MultiValueMap<String, String> query) {
+	public Draft ofLink(FormValues query) {
 		return ofLink(GivenAnswers.of(this.advisor.questionnaire(), AssumptionForm.without(query)), query);
 	}
 
-	public Draft ofLink(GivenAnswers given, MultiValueMap<String, String> query) {
-		return draft(given, HostTable.of(new LinkedMultiValueMap<>()), query, consult(given), List.of());
+	public Draft ofLink(GivenAnswers given, FormValues query) {
+		return draft(given, HostTable.withoutRows(FormValues.EMPTY), query, consult(given), List.of());
 	}
 
 	/** The recommendation with example hosts. */
 	private Recommendation consult(GivenAnswers given) {
-		return this.advisor.consult(given.answers().given(), given.built());
+		return consult(given, InventoryRequest.of(given.built()));
+	}
+
+	private Recommendation consult(GivenAnswers given, InventoryRequest inventory) {
+		return this.advisor.consult(given.answers().given(), inventory.fields());
 	}
 
 	/**
 	 * Nothing keeps the user's addresses, so a cluster with an existing etcd is planned
 	 * again.
 	 */
-	private Recommendation example(GivenAnswers given, Map<String, Object> inventory) {
-		Map<String, String> answers = given.answers().given();
-		if (inventory.containsKey(InventoryFields.ETCD_ENDPOINTS.id())) {
-			return this.advisor.consult(answers, inventory);
-		}
-		return this.examples.get(List.of(answers, Map.copyOf(inventory)),
-				(key) -> this.advisor.consult(answers, inventory));
+	private Recommendation example(GivenAnswers given, InventoryRequest inventory) {
+		return inventory.has(InventoryFields.ETCD_ENDPOINTS) ? consult(given, inventory)
+				: this.examples.get(List.of(given.answers().given(), inventory), (_) -> consult(given, inventory));
 	}
 
-	public Draft ofForm(MultiValueMap<String, String> form) {
-		MultiValueMap<String, String> typed = CarriedOver.derivedAgain(withOtherAnswers(form));
+	public Draft ofForm(FormValues posted) {
+		FormValues typed = Press.in(posted).replaceIn(posted);
 		return ofForm(GivenAnswers.among(this.advisor.questionnaire(), typed), typed);
 	}
 
 	/** The draft that the page showed, if the user clicked one of its offers. */
-	public Optional<Draft> beforeOffer(MultiValueMap<String, String> form) {
-		MultiValueMap<String, String> shown = new LinkedMultiValueMap<>(form);
-		boolean offered = shown.keySet().removeAll(List.of(INSTEAD, CarriedOver.AGAIN));
-		return offered ? Optional.of(ofForm(shown)) : Optional.empty();
+	public Optional<Draft> beforeOffer(FormValues posted) {
+		FormValues shown = posted.without(Press.OFFERS::contains);
+		return shown.equals(posted) ? Optional.empty() : Optional.of(ofForm(shown));
 	}
 
 	/** The same hosts and assumptions with other answers. */
-	public Draft withAnswers(GivenAnswers other, MultiValueMap<String, String> form) {
-		if (TypedInventory.kept(form).isEmpty()) {
-			return ofLink(other, form);
-		}
-		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>(form);
-		typed.remove(StatedSize.FIELD);
-		typed.setAll(other.built());
-		return ofForm(other, typed);
+	public Draft withAnswers(GivenAnswers other, FormValues posted) {
+		return TypedInventory.kept(posted).isEmpty() ? ofLink(other, posted)
+				: ofForm(other, posted.without(StatedSize.FIELD).with(FormValues.of(other.built())));
 	}
 
 	/**
@@ -111,57 +86,34 @@ public class Drafts {
 	 * incomplete or wrong.
 	 */
 	public Draft withoutAddresses(Draft draft) {
-		HostSheet sheet = draft.table().sheet();
-		if (sheet == null || draft.isReady() || HostTable.isEdited(sheet.typed())) {
+		PostedForm form = draft.table().form();
+		if (form == null || draft.isReady() || form.press().editsRows()) {
 			return draft;
 		}
-		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>();
-		typed.setAll(draft.fields());
-		typed.remove(KeptChoice.FIELD);
-		Map<String, String> blanked = EnteredFields.anonymous(new EnteredFields(sheet).all());
-		blanked.keySet().removeAll(TypedCoverPage.FIELDS);
 		// These settings can change a verdict, and the store drops the private ones.
-		blanked.remove(InventoryFields.POSTGRESQL_SETTINGS.id());
-		typed.setAll(blanked);
-		return ofForm(draft.given(), typed);
+		FormValues blanked = FormValues.of(FormWriter.anonymous(new FormWriter(form).all()))
+			.without(InventoryFields.POSTGRESQL_SETTINGS.id())
+			.without(TypedCoverPage.FIELDS::contains);
+		return ofForm(draft.given(), FormValues.of(draft.fields()).without(KeptChoice.FIELD).with(blanked));
 	}
 
-	private MultiValueMap<String, String> withOtherAnswers(MultiValueMap<String, String> form) {
-		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>(form);
-		Optional.ofNullable(form.getFirst(INSTEAD)).flatMap(GivenAnswers::parameters).ifPresent((other) -> {
-			typed.clear();
-			typed.setAll(TypedInventory.kept(form));
-			typed.putAll(other);
-		});
-		Optional.ofNullable(form.getFirst(PasteOutcome.UNDO)).flatMap(GivenAnswers::parameters).ifPresent((before) -> {
-			typed.keySet().removeIf((name) -> name.matches(PasteOutcome.REPLACED) || name.equals(KeptChoice.SHOWN));
-			typed.putAll(before);
-		});
-		if (typed.remove(WITHOUT_BACKUPS) != null) {
-			typed.set("backups", "none");
-		}
-		return typed;
-	}
-
-	public Draft ofForm(GivenAnswers given, MultiValueMap<String, String> typed) {
-		HostTable table = HostTable.of(typed, given.cluster(), (hosts) -> {
-			Map<String, Object> inventory = new LinkedHashMap<>(given.built());
-			inventory.putAll(hosts);
-			return example(given, inventory).plan();
-		});
+	public Draft ofForm(GivenAnswers given, FormValues typed) {
+		HostTable table = HostTable.of(typed, given.running(),
+				(hosts) -> example(given, hosts.withDefaults(given.built())).plan());
+		PostedForm form = table.form();
 		List<InputError> errors = new ArrayList<>(TypedCoverPage.errors(typed));
-		errors.addAll(table.gaps());
+		errors.addAll((form != null) ? new FormInventory(form).gaps() : List.of());
 		Recommendation recommendation;
 		try {
-			recommendation = consult(given, table);
+			recommendation = withHosts(given, table);
 		}
 		catch (InvalidInventoryException ex) {
 			errors.addAll(ex.errors());
 			recommendation = withExamples(given, table);
 		}
 		// Only a form that asked the question must answer it.
-		if (typed.containsKey(KeptChoice.SHOWN) && !given.running() && canKeepServer(recommendation)
-				&& table.sheet() != null && new KeptChoice(table.sheet()).isMissing()) {
+		if (typed.has(KeptChoice.SHOWN) && !given.running() && canKeepServer(recommendation) && form != null
+				&& new KeptChoice(form).isMissing()) {
 			errors.add(new InputError(KeptChoice.FIELD, Message.of("field.kept-host.missing"), List.of()));
 		}
 		table.questions().forEach((asked) -> errors.removeIf((error) -> error.field().equals(asked.field())));
@@ -172,18 +124,16 @@ public class Drafts {
 	/**
 	 * The form keeps a VIP that a new cluster doesn't use, but the files don't get it.
 	 */
-	private Recommendation consult(GivenAnswers given, HostTable table) {
-		Map<String, String> answers = given.answers().given();
-		Map<String, Object> inventory = TypedInventory.json(table.fields());
-		Recommendation recommendation = this.advisor.consult(answers, inventory);
+	private Recommendation withHosts(GivenAnswers given, HostTable table) {
+		Recommendation recommendation = consult(given, table.request());
 		ClusterPlan plan = recommendation.plan();
-		if (plan == null || plan.shape().entry() == ClientAccess.KEEPALIVED || table.sheet() == null
+		if (plan == null || plan.shape().entry() == ClientAccess.KEEPALIVED || table.form() == null
 				|| given.running()) {
 			return recommendation;
 		}
-		Map<String, Object> used = new LinkedHashMap<>(inventory);
-		used.keySet().removeAll(List.of(InventoryFields.VIP.id(), InventoryFields.STANDBY_VIP.id()));
-		return used.equals(inventory) ? recommendation : this.advisor.consult(answers, used);
+		InventoryRequest used = table.request()
+			.without(List.of(InventoryFields.VIP.id(), InventoryFields.STANDBY_VIP.id()));
+		return used.equals(table.request()) ? recommendation : consult(given, used);
 	}
 
 	private static boolean canKeepServer(Recommendation recommendation) {
@@ -192,45 +142,31 @@ public class Drafts {
 
 	/** Replaces the user's hosts with examples that have the same roles. */
 	private Recommendation withExamples(GivenAnswers given, HostTable table) {
-		MultiValueMap<String, String> typed = table.fields();
-		Map<String, Object> inventory = new LinkedHashMap<>(TypedInventory.json(typed));
-		inventory.computeIfPresent("hosts", (name, hosts) -> (hosts instanceof List<?> list) ? list.stream()
-			.map((host) -> Map.of(StatedRoles.FIELD, Objects.toString(((Map<?, ?>) host).get(StatedRoles.FIELD), "")))
-			.toList() : List.of());
-		inventory.keySet()
-			.removeIf((name) -> !name.equals("hosts") && !name.equals(InventoryFields.FORMER_DESIGN.id())
-					&& !Built.FIELDS.contains(name));
-		if (StringUtils.hasText(typed.getFirst(InventoryFields.ETCD_ENDPOINTS.id()))) {
-			inventory.put(InventoryFields.ETCD_ENDPOINTS.id(),
-					EtcdEndpoint.EXAMPLES.stream().map(Object::toString).toList());
+		PostedForm form = table.form();
+		InventoryRequest inventory = table.request().withOnlyLayout();
+		if (given.gigabytes().isPresent()) {
+			inventory = inventory.with(InventoryFields.DATABASE_SIZE_GB, given.gigabytes().get().toString());
 		}
-		given.gigabytes().ifPresent((size) -> inventory.put(StatedSize.FIELD, size.toString()));
-		if (table.advised() != null && table.sheet() != null && table.sheet().first().isSuggested()) {
+		if (table.advised() != null && form != null && form.first().isSuggested()) {
 			// The advised cluster has these roles, and is already planned.
-			inventory.remove("hosts");
+			inventory = inventory.without(List.of(InventoryFields.HOSTS.id()));
 		}
-		if (table.sheet() != null && !table.sheet().second().rows().isEmpty()) {
-			inventory.putAll(table.sheet().exampleStandby());
+		if (form != null && !form.second().rows().isEmpty()) {
+			inventory = inventory.with(new FormInventory(form).exampleStandby());
 		}
 		try {
 			Recommendation examples = example(given, inventory);
-			if (table.sheet() != null && canKeepServer(examples)) {
-				for (KeptChoice.Option host : new KeptChoice(table.sheet()).options()) {
-					if (host.chosen()) {
-						inventory.put(KeptChoice.FIELD, table.sheet().first().hostName(host.row()));
-						return this.advisor.consult(given.answers().given(), inventory);
-					}
-				}
-			}
-			return examples;
+			int kept = (form != null && canKeepServer(examples)) ? new KeptChoice(form).chosenOption() : -1;
+			return (form == null || kept < 0) ? examples
+					: consult(given, inventory.with(InventoryFields.KEPT_HOST, form.first().hostName(kept)));
 		}
-		catch (InvalidInventoryException ex) {
+		catch (InvalidInventoryException _) {
 			return consult(given);
 		}
 	}
 
-	private Draft draft(GivenAnswers given, HostTable table, MultiValueMap<String, String> typed,
-			Recommendation recommendation, List<InputError> errors) {
+	private Draft draft(GivenAnswers given, HostTable table, FormValues typed, Recommendation recommendation,
+			List<InputError> errors) {
 		AssumptionForm assumptions = AssumptionForm.of(recommendation.plan(), typed);
 		return new Draft(given, table, assumptions, this.advisor.assuming(recommendation, assumptions.typed()), errors);
 	}

@@ -11,10 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
-import org.springframework.util.LinkedMultiValueMap;
-import org.springframework.util.MultiValueMap;
-import org.springframework.util.StringUtils;
 import org.springframework.web.util.UriComponentsBuilder;
 import org.springframework.web.util.UriUtils;
 
@@ -62,16 +58,16 @@ public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integ
 	private static final Set<String> OTHERS = Set.of(RequestVersion.KEY, PRESELECTED, StatedSize.FIELD);
 
 	/** Reads a query string. */
-	public static GivenAnswers of(Questionnaire questionnaire, MultiValueMap<String, String> query) {
+	public static GivenAnswers of(Questionnaire questionnaire, FormValues query) {
 		Map<String, String> raw = new LinkedHashMap<>();
 		List<Message> replaced = new ArrayList<>();
-		boolean superfluous = query.containsKey(PRESELECTED);
-		List<String> untouched = List.of(Objects.toString(query.getFirst(PRESELECTED), "").split(" "));
-		if (!questionnaire.asks(RequestVersion.KEY) && !RequestVersion.isValid(query.getFirst(RequestVersion.KEY))) {
+		boolean superfluous = query.has(PRESELECTED);
+		List<String> untouched = List.of(query.text(PRESELECTED).split(" "));
+		if (!questionnaire.asks(RequestVersion.KEY) && !RequestVersion.isValid(query.first(RequestVersion.KEY))) {
 			replaced.add(Message.of("version.unknown"));
 		}
 		for (Question question : questionnaire.questions()) {
-			List<String> values = query.getOrDefault(question.id(), List.of());
+			List<String> values = query.all(question.id());
 			if (values.isEmpty()) {
 				continue;
 			}
@@ -92,12 +88,12 @@ public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integ
 						Answers.of(questionnaire, raw).answer(question.id()).label()));
 			}
 		}
-		Optional<AskedCluster> valid = cluster(query.toSingleValueMap());
+		Optional<AskedCluster> valid = cluster(query.toMap());
 		if (valid.isEmpty()) {
 			replaced.add(Message.of("link.unknown-layout"));
 		}
 		AskedCluster cluster = valid.orElse(AskedCluster.RECOMMENDED);
-		String size = query.getFirst(StatedSize.FIELD);
+		String size = query.first(StatedSize.FIELD);
 		Optional<Integer> gigabytes = Optional.ofNullable(size).flatMap((typed) -> size(typed, replaced));
 		superfluous |= !Objects.equals(size, gigabytes.map(String::valueOf).orElse(null));
 		if (gigabytes.isPresent() && !cluster.isRecorded()) {
@@ -105,7 +101,8 @@ public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integ
 			raw.remove(DatabaseSize.CHOICE.id());
 		}
 		Collection<String> layout = valid.isPresent() ? cluster.toMap().keySet() : Built.FIELDS;
-		query.keySet()
+		query.byName()
+			.keySet()
 			.stream()
 			.filter((name) -> !name.equals(STEP) && !OTHERS.contains(name) && !questionnaire.asks(name)
 					&& !layout.contains(name))
@@ -116,9 +113,9 @@ public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integ
 	}
 
 	/** The notice about a typed size that is invalid, or empty. */
-	public static Message sizeError(MultiValueMap<String, String> typed) {
+	public static Message sizeError(FormValues typed) {
 		List<Message> notices = new ArrayList<>();
-		size(Objects.toString(typed.getFirst(StatedSize.FIELD), ""), notices);
+		size(typed.text(StatedSize.FIELD), notices);
 		return Message.joined(" ", notices);
 	}
 
@@ -189,36 +186,15 @@ public record GivenAnswers(Answers answers, AskedCluster cluster, Optional<Integ
 	}
 
 	/** Reads the answers from a form and ignores its other fields. */
-	public static GivenAnswers among(Questionnaire questionnaire, MultiValueMap<String, String> typed) {
-		MultiValueMap<String, String> answers = new LinkedMultiValueMap<>(typed);
-		Map<String, String> layout = cluster(typed.toSingleValueMap()).map(AskedCluster::toMap).orElse(Map.of());
-		answers.keySet()
-			.removeIf((name) -> !questionnaire.asks(name) && !OTHERS.contains(name) && !layout.containsKey(name));
-		return of(questionnaire, answers);
+	public static GivenAnswers among(Questionnaire questionnaire, FormValues typed) {
+		Map<String, String> layout = cluster(typed.toMap()).map(AskedCluster::toMap).orElse(Map.of());
+		return of(questionnaire,
+				typed.only((name) -> questionnaire.asks(name) || OTHERS.contains(name) || layout.containsKey(name)));
 	}
 
 	/** Reads the answers from a URL, or returns the defaults if the URL is malformed. */
 	public static GivenAnswers ofAddress(Questionnaire questionnaire, String address) {
-		return among(questionnaire, parameters(address).orElseGet(LinkedMultiValueMap::new));
-	}
-
-	/** Parses a URL's query string. Returns empty if the URL is malformed. */
-	public static Optional<MultiValueMap<String, String>> parameters(String address) {
-		try {
-			MultiValueMap<String, String> query = new LinkedMultiValueMap<>();
-			UriComponentsBuilder.fromUriString(address)
-				.build()
-				.getQueryParams()
-				.forEach((name, values) -> values.forEach((value) -> query.add(decoded(name), decoded(value))));
-			return Optional.of(query);
-		}
-		catch (IllegalArgumentException ex) {
-			return Optional.empty();
-		}
-	}
-
-	private static String decoded(@Nullable String text) {
-		return (text == null) ? "" : StringUtils.uriDecode(text, StandardCharsets.UTF_8);
+		return among(questionnaire, FormValues.ofLink(address).orElse(FormValues.EMPTY));
 	}
 
 	/**

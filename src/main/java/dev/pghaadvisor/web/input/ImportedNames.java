@@ -1,16 +1,14 @@
 package dev.pghaadvisor.web.input;
 
 import java.util.List;
-import java.util.Objects;
 
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.inventory.SqlName;
 import dev.pghaadvisor.questionnaire.Typed;
 import dev.pghaadvisor.yaml.PlainText;
-
-import org.springframework.util.MultiValueMap;
 
 /**
  * The playbooks set the application user's password, which would lock out an imported
@@ -29,26 +27,25 @@ final class ImportedNames {
 	 * their names.
 	 * @param defaults has the names for empty fields
 	 */
-	static void makeRoom(MultiValueMap<String, String> fields, Inventory defaults) {
-		List<List<String>> roles = Objects.toString(fields.getFirst(InventoryFields.IMPORTED_ROLES.id()), "")
+	static InventoryRequest makeRoom(InventoryRequest request, Inventory defaults) {
+		List<List<String>> roles = request.text(InventoryFields.IMPORTED_ROLES.id())
 			.lines()
 			.map(PlainText::of)
 			.map(Typed::list)
 			.filter((words) -> !words.isEmpty())
 			.toList();
-		String user = name(InventoryFields.APPLICATION_USER, fields, defaults);
-		if (roles.stream().anyMatch((words) -> words.get(0).equals(user))) {
-			fields.set(InventoryFields.APPLICATION_USER.id(), SPARE);
-			String database = name(InventoryFields.DATABASE, fields, defaults);
-			if (roles.stream().anyMatch((words) -> words.lastIndexOf(database) > 0)) {
-				fields.set(InventoryFields.DATABASE.id(), SPARE);
-			}
+		String user = name(InventoryFields.APPLICATION_USER, request, defaults);
+		if (roles.stream().noneMatch((words) -> words.getFirst().equals(user))) {
+			return request;
 		}
+		String database = name(InventoryFields.DATABASE, request, defaults);
+		boolean taken = roles.stream().anyMatch((words) -> words.lastIndexOf(database) > 0);
+		return (taken ? request.with(InventoryFields.DATABASE, SPARE) : request).with(InventoryFields.APPLICATION_USER,
+				SPARE);
 	}
 
-	private static String name(InventoryField<SqlName> field, MultiValueMap<String, String> fields,
-			Inventory defaults) {
-		return PlainText.of(Objects.toString(fields.getFirst(field.id()), defaults.get(field).value()));
+	private static String name(InventoryField<SqlName> field, InventoryRequest request, Inventory defaults) {
+		return request.has(field) ? PlainText.of(request.text(field.id())) : defaults.get(field).value();
 	}
 
 }

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.web.input;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -15,7 +14,7 @@ import dev.pghaadvisor.yaml.PlainText;
  * The answer to "Which host is your existing server?". It is a host's name, empty for
  * "None", and absent until the user has chosen.
  */
-public record KeptChoice(HostSheet sheet) {
+public record KeptChoice(PostedForm form) {
 
 	static final String FIELD = InventoryFields.KEPT_HOST.id();
 
@@ -27,13 +26,18 @@ public record KeptChoice(HostSheet sheet) {
 	/** The hosts that can be an existing server. */
 	public List<Option> options() {
 		return rows()
-			.filter((row) -> this.sheet.first().rows().get(row).roles().containsAll(Set.of(Role.POSTGRESQL, Role.ETCD)))
+			.filter((row) -> this.form.first().rows().get(row).roles().containsAll(Set.of(Role.POSTGRESQL, Role.ETCD)))
 			.mapToObj((row) -> new Option(row, name(row), Printable.seen(address(row)), row == chosenRow()))
 			.toList();
 	}
 
+	/** Returns -1 unless the chosen row can be an existing server. */
+	int chosenOption() {
+		return options().stream().filter(Option::chosen).map(Option::row).findFirst().orElse(-1);
+	}
+
 	public boolean none() {
-		return this.sheet.text(FIELD).isBlank() && this.sheet.typed().containsKey(FIELD);
+		return this.form.text(FIELD).isBlank() && this.form.values().has(FIELD);
 	}
 
 	public String names() {
@@ -42,37 +46,19 @@ public record KeptChoice(HostSheet sheet) {
 
 	/** Example files need no answer. */
 	boolean isMissing() {
-		return !this.sheet.isEmpty() && this.sheet.text(FIELD).isBlank() && !none();
+		return !this.form.isEmpty() && this.form.text(FIELD).isBlank() && !none();
 	}
 
 	/** Returns -1 if no row is chosen. */
 	private int chosenRow() {
-		return rows().filter((row) -> name(row).equalsIgnoreCase(this.sheet.text(FIELD).strip()))
-			.findFirst()
-			.orElse(-1);
+		return rows().filter((row) -> name(row).equalsIgnoreCase(this.form.text(FIELD).strip())).findFirst().orElse(-1);
 	}
 
-	/**
-	 * Keeps the choice on its machine after rows were renamed, removed or pasted. If that
-	 * machine is gone, the page asks again.
-	 * @param submitted the rows before the paste or the button took effect
-	 */
-	void follow(SiteRows submitted) {
-		int row = shownRow();
-		this.sheet.typed().remove(SHOWN);
-		if (this.sheet.text(FIELD).isBlank() || row < 0 || row >= submitted.rows().size()) {
-			return;
-		}
-		this.sheet.typed().remove(FIELD);
-		String address = submitted.rows().get(row).value("address").strip();
-		int position = IntStream.range(0, submitted.rows().size())
-			.filter((one) -> !Objects.equals(submitted.name(one), this.sheet.text(HostSheet.EDIT)))
-			.boxed()
-			.toList()
-			.indexOf(row);
-		rows().filter((one) -> address.isEmpty() ? one == position : address(one).equals(address))
-			.findFirst()
-			.ifPresent((one) -> this.sheet.typed().set(FIELD, name(one)));
+	/** The key of the row that was chosen on the submitted page, or empty. */
+	private String postedKey() {
+		int row = this.form.values().has(SHOWN)
+				? List.of(this.form.text(SHOWN).split(",")).indexOf(this.form.text(FIELD)) : chosenRow();
+		return (row < 0 || !this.form.values().isFilled(FIELD)) ? "" : SiteRows.name(SiteRows.FIRST, row);
 	}
 
 	/**
@@ -80,37 +66,37 @@ public record KeptChoice(HostSheet sheet) {
 	 * keeps the first database hosts.
 	 * @param databases the number of database hosts that the answers call for
 	 */
-	HostSheet amongFirst(int databases) {
-		SiteRows site = this.sheet.first();
-		int from = this.sheet.typed().containsKey(SHOWN) ? shownRow() : chosenRow();
-		if (from < databases || !site.isSuggested() && databases >= 3 || from >= site.rows().size()
-				|| !site.followsAnswers()) {
-			return this.sheet;
-		}
-		int to = databases - 1;
-		KeptChoice moved = new KeptChoice(
-				new HostSheet(this.sheet.typed(), site.swapping(from, to), this.sheet.second()));
-		this.sheet.typed().set(FIELD, moved.name(to));
-		this.sheet.typed().set(SHOWN, moved.names());
-		return moved.sheet;
+	PostedForm amongFirst(int databases) {
+		SiteRows site = this.form.first();
+		int from = site.positionOf(postedKey());
+		boolean stays = from < databases || !site.isSuggested() && databases >= 3 || !site.followsAnswers();
+		return stays ? this.form : this.form.with(site.swapping(from, databases - 1), this.form.second());
 	}
 
-	/** The chosen row on the submitted page, or -1. */
-	private int shownRow() {
-		return List.of(this.sheet.text(SHOWN).split(",")).indexOf(this.sheet.text(FIELD));
+	/**
+	 * Keeps the choice on its machine after rows were renamed, moved, removed or pasted.
+	 * If that machine is gone, a page with the question asks it again.
+	 */
+	PostedForm keptIn(PostedForm edited) {
+		int row = edited.first().positionOf(postedKey());
+		if (row >= 0) {
+			return edited.without(SHOWN).with(FIELD, new KeptChoice(edited).name(row));
+		}
+		boolean gone = this.form.values().has(SHOWN) && this.form.first().positionOf(postedKey()) >= 0;
+		return gone ? edited.without(SHOWN, FIELD) : edited.without(SHOWN);
 	}
 
 	private IntStream rows() {
-		return IntStream.range(0, this.sheet.first().rows().size());
+		return this.form.first().positions();
 	}
 
 	/** No valid name has a comma, which separates the names. */
 	private String name(int row) {
-		return Printable.seen(PlainText.of(this.sheet.name(row))).replace(',', '?');
+		return Printable.seen(PlainText.of(this.form.first().nameInFiles(row))).replace(',', '?');
 	}
 
 	private String address(int row) {
-		return this.sheet.first().rows().get(row).value("address").strip();
+		return this.form.first().rows().get(row).value("address").strip();
 	}
 
 	/** One host to choose. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -22,9 +23,6 @@ import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.hosts.PastedHost;
 import dev.pghaadvisor.web.hosts.PastedHosts;
 
-import org.springframework.util.MultiValueMap;
-import org.springframework.util.StringUtils;
-
 /** Spreads pasted hosts over the rows of both sites and the backup host. */
 final class PastedRows {
 
@@ -34,8 +32,6 @@ final class PastedRows {
 
 	private final ClusterPlan usual;
 
-	private final MultiValueMap<String, String> typed;
-
 	private final boolean running;
 
 	private final List<Message> notes;
@@ -44,12 +40,14 @@ final class PastedRows {
 
 	private final List<InputError> doubts = new ArrayList<>();
 
-	/** The typed fields also receive the backup host and the virtual IP. */
-	PastedRows(PastedHosts pasted, ClusterPlan usual, MultiValueMap<String, String> typed, boolean running) {
+	/** The form so far. */
+	private PostedForm form;
+
+	PastedRows(PastedHosts pasted, ClusterPlan usual, PostedForm form, boolean running) {
 		this.running = running;
 		this.pasted = pasted;
 		this.usual = usual;
-		this.typed = typed;
+		this.form = form.without(PastedHosts.FIELD);
 		this.notes = new ArrayList<>(pasted.skipped());
 	}
 
@@ -71,26 +69,26 @@ final class PastedRows {
 	/**
 	 * Returns whether the text is too short to replace the hosts that are already there.
 	 */
-	boolean onlyAddsTo(HostSheet sheet) {
-		List<HostRow> rows = sheet.first().rows();
+	boolean onlyAdds() {
+		List<HostRow> rows = this.form.first().rows();
 		long blank = rows.stream().filter(HostRow::isBlank).count();
 		long members = this.pasted.hosts().stream().filter((host) -> !host.isBackupHost()).count();
 		return blank < rows.size() && (members <= blank || members < Math.min(3, rows.size()));
 	}
 
 	/** A host completes its own row, or else fills an empty or a new one. */
-	HostSheet addedTo(HostSheet sheet) {
-		SiteRows site = sheet.first();
+	PostedForm added() {
+		SiteRows site = this.form.first();
 		for (PastedHost host : this.pasted.hosts().stream().filter((one) -> !one.isBackupHost()).toList()) {
-			int index = site.placeOf(new HostRow(host.fields(), Set.of()));
-			site = (index < site.rows().size()) ? site : site.edited(site.prefix());
+			int index = site.placeOf(host);
+			site = (index < site.rows().size()) ? site : site.pressed(new Press.Add(site.prefix()));
 			site = site.completing(index, host);
 			ask(host, site.name(index));
 		}
 		backups(this.pasted.hosts().stream().filter(PastedHost::isBackupHost).toList(), new ArrayList<>());
 		doubtClusters();
 		virtualIp(this.pasted.hosts());
-		return new HostSheet(this.typed, site, sheet.second());
+		return this.form.with(site, this.form.second());
 	}
 
 	private void doubtClusters() {
@@ -119,21 +117,22 @@ final class PastedRows {
 	/**
 	 * @param byPosition the roles that the advisor gives a number of hosts
 	 */
-	HostSheet into(SiteRows first, SiteRows second, IntFunction<List<Set<Role>>> byPosition) {
+	PostedForm replaced(IntFunction<List<Set<Role>>> byPosition) {
+		SiteRows first = this.form.first();
+		SiteRows second = this.form.second();
 		List<PastedHost> hosts = new ArrayList<>();
 		List<PastedHost> backups = new ArrayList<>();
 		this.pasted.hosts().forEach((host) -> (host.isBackupHost() ? backups : hosts).add(host));
 		if (backups.isEmpty() && !this.pasted.stated() && takesBackupHost()
 				&& hosts.stream().noneMatch(PastedHost::isUnclear)
-				&& hosts.size() == first.members().size() + second.members().size() + 1
-				&& !StringUtils.hasText(this.typed.getFirst(InventoryFields.BACKUP_HOST_ADDRESS.id()))) {
+				&& hosts.size() == first.members().size() + second.members().size() + 1 && !this.form.hasBackupHost()) {
 			backups.add(hosts.removeLast());
 		}
 		// With a witness, two servers are one cluster and need no standby.
 		boolean joined = this.usual.shape().single()
 				&& hosts.stream().anyMatch((host) -> host.roles().contains(Role.PGBACKREST));
 		if (joined) {
-			this.typed.set(HostSheet.LATER, "yes");
+			this.form = this.form.with(PostedForm.LATER, "yes");
 		}
 		List<PastedHost> elsewhere = (joined || second.rows().isEmpty()) ? List.of()
 				: elsewhere(hosts, first.members().size());
@@ -151,16 +150,12 @@ final class PastedRows {
 		virtualIp(hosts);
 		List<HostRow> rows = rows(first, hosts, byPosition);
 		boolean proposed = !this.pasted.stated() && this.pasted.hosts().stream().noneMatch(PastedHost::isUnclear);
-		HostSheet sheet = proposed
-				? new HostSheet(this.typed, first.with(rows).asProposed(), second.with(standby).asProposed())
-				: new HostSheet(this.typed, first.with(rows), second.with(standby));
+		IntPredicate keepsBackups = (row) -> row < hosts.size() && hosts.get(row).roles().contains(Role.PGBACKREST);
 		IntStream.range(0, hosts.size())
-			.filter((index) -> hosts.get(index).roles().contains(Role.PGBACKREST))
-			.forEach((index) -> {
-				sheet.keepBackupsOn(index);
-				this.notes.add(note(hosts.get(index), this.usual.shape().addOns().backupHost()));
-			});
-		return sheet;
+			.filter(keepsBackups)
+			.forEach((row) -> this.notes.add(note(hosts.get(row), this.usual.shape().addOns().backupHost())));
+		PostedForm filled = this.form.with(first.with(rows), second.with(standby)).withBackupsOn(keepsBackups);
+		return (proposed ? filled.mapSites(SiteRows::asProposed) : filled).withSharedSsh();
 	}
 
 	/** A pasted backup host replaces the witness, unless the user chose the witness. */
@@ -193,7 +188,8 @@ final class PastedRows {
 		List<HostRow> rows = new ArrayList<>();
 		for (PastedHost host : hosts) {
 			ask(host, site.name(rows.size()));
-			rows.add(new HostRow(host.fields(), host.isUnclear() ? Set.of() : roles.get(rows.size())));
+			rows.add(new HostRow(site.keyFor(host, rows.size()), host.fields(),
+					host.isUnclear() ? Set.of() : roles.get(rows.size())));
 		}
 		roles.stream().skip(hosts.size()).map(HostRow::empty).forEach(rows::add);
 		return rows;
@@ -222,23 +218,21 @@ final class PastedRows {
 			PastedHost backup = backups.get(index);
 			this.notes.add(note(backup, index < wanted));
 			if (index == 0) {
-				HostSheet.setBackupHost(this.typed, backup.fields());
+				this.form = this.form.withBackupHost(backup.fields());
 			}
 			else if (index < wanted) {
-				standby.add(new HostRow(backup.fields(), HostRow.BACKUP));
+				standby.add(new HostRow("", backup.fields(), HostRow.BACKUP));
 			}
 		}
 	}
 
 	private void virtualIp(List<PastedHost> hosts) {
 		boolean wanted = this.usual.shape().entry() == ClientAccess.KEEPALIVED;
-		if (wanted && !this.pasted.vip().isEmpty()
-				&& !StringUtils.hasText(this.typed.getFirst(InventoryFields.VIP.id()))) {
-			this.typed.set(InventoryFields.VIP.id(), this.pasted.vip());
+		if (wanted && !this.pasted.vip().isEmpty() && !this.form.values().isFilled(InventoryFields.VIP.id())) {
+			this.form = this.form.with(InventoryFields.VIP.id(), this.pasted.vip());
 			this.notes.add(Message.of("hosts.pasted-vip"));
 		}
-		else if (!this.pasted.vip().isEmpty()
-				&& !this.pasted.vip().equals(this.typed.getFirst(InventoryFields.VIP.id()))) {
+		else if (!this.pasted.vip().isEmpty() && !this.pasted.vip().equals(this.form.text(InventoryFields.VIP.id()))) {
 			this.notes.add(Message.of("hosts.pasted-vip-unused", this.pasted.vip()));
 		}
 		if (wanted && hosts.stream()

@@ -1,13 +1,13 @@
 package dev.pghaadvisor.web.input;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -17,8 +17,6 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.Typed;
 import dev.pghaadvisor.web.hosts.PastedHost;
 
-import org.springframework.util.MultiValueMap;
-
 /**
  * The rows of one site.
  *
@@ -26,8 +24,9 @@ import org.springframework.util.MultiValueMap;
  * @param suggested the {@link #layout()} that the answers call for. If the user has
  * another number of hosts, a slash and the layout that we proposed for those follow. Rows
  * that still have either layout follow the answers
+ * @param spare the hosts that the answers have no place for
  */
-public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
+public record SiteRows(String prefix, List<HostRow> rows, String suggested, List<HostRow> spare) {
 
 	static final String FIRST = "hosts";
 
@@ -35,13 +34,48 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 
 	static final int MOST = 50;
 
-	static SiteRows read(String prefix, MultiValueMap<String, String> typed) {
-		return new SiteRows(prefix, TypedInventory.rows(prefix, typed).stream().limit(MOST).map(HostRow::of).toList(),
-				Objects.toString(typed.getFirst(prefix + "Suggested"), ""));
+	public SiteRows {
+		rows = List.copyOf(rows);
+		spare = spare.stream().filter((row) -> !row.isBlank()).toList();
+	}
+
+	/** A spare host that the user has typed into a row again is no longer spare. */
+	static SiteRows read(String prefix, FormValues posted) {
+		SiteRows site = new SiteRows(prefix, rows(prefix, posted), posted.text(prefix + "Suggested"), List.of());
+		return site.withSpare(
+				rows(UnusedHosts.PREFIX + prefix, posted).stream().filter((row) -> !site.hasAddressOf(row)).toList());
+	}
+
+	private static List<HostRow> rows(String prefix, FormValues posted) {
+		List<Map<String, String>> hosts = TypedInventory.rows(prefix, posted);
+		return IntStream.range(0, Math.min(hosts.size(), MOST))
+			.mapToObj((index) -> HostRow.of(name(prefix, index), hosts.get(index)))
+			.toList();
 	}
 
 	SiteRows with(List<HostRow> others) {
-		return new SiteRows(this.prefix, others, this.suggested);
+		return new SiteRows(this.prefix, others, this.suggested, this.spare);
+	}
+
+	SiteRows withSpare(List<HostRow> others) {
+		return new SiteRows(this.prefix, this.rows, this.suggested, others);
+	}
+
+	private SiteRows suggesting(String layout) {
+		return new SiteRows(this.prefix, this.rows, layout, this.spare);
+	}
+
+	SiteRows map(UnaryOperator<HostRow> edit) {
+		return with(this.rows.stream().map(edit).toList());
+	}
+
+	IntStream positions() {
+		return IntStream.range(0, this.rows.size());
+	}
+
+	/** Returns -1 if the row is gone. */
+	int positionOf(String key) {
+		return key.isEmpty() ? -1 : this.rows.stream().map(HostRow::key).toList().indexOf(key);
 	}
 
 	/** The hosts without a second site's backup host. */
@@ -58,8 +92,7 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 	}
 
 	boolean isUntouched() {
-		return isSuggested() && this.rows.stream()
-			.allMatch((row) -> row.values().keySet().stream().filter(row::has).allMatch(StatedRoles.FIELD::equals));
+		return isSuggested() && this.rows.stream().allMatch((row) -> row.filled().isEmpty());
 	}
 
 	public boolean isSuggested() {
@@ -77,12 +110,12 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 
 	/** Marks the rows' roles as ours. */
 	SiteRows asProposed() {
-		return new SiteRows(this.prefix, this.rows, isSuggested() ? advised() : advised() + "/" + layout());
+		return suggesting(isSuggested() ? advised() : advised() + "/" + layout());
 	}
 
 	/** Gives up the rows' roles, so that {@link #filling} assigns them again. */
 	SiteRows withoutOwnRoles() {
-		return new SiteRows(this.prefix, this.rows, "").asProposed();
+		return suggesting("").asProposed();
 	}
 
 	private boolean wasLaidOutFor(List<Set<Role>> roles) {
@@ -102,21 +135,21 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 					(index) -> ((index < old.size()) ? old.get(index) : HostRow.empty(Set.of())).with(roles.get(index)))
 			.toList();
 		boolean follows = isSuggested() && old.stream().skip(roles.size()).allMatch(HostRow::isBlank);
-		return new SiteRows(this.prefix, follows ? withMembers(laid).rows : this.rows, with(laid).layout());
+		return (follows ? withMembers(laid) : this).suggesting(with(laid).layout());
 	}
 
 	/**
 	 * Lays out these roles, unless the user chose others. A host keeps its job if the new
-	 * layout has it.
-	 * @param spare supplies the missing rows, and receives those that are left over
+	 * layout has it. Spare hosts fill the missing rows, and those left over become spare.
 	 */
-	SiteRows filling(List<Set<Role>> advised, List<HostRow> spare) {
+	SiteRows filling(List<Set<Role>> advised) {
 		boolean unchanged = wasLaidOutFor(advised);
 		if (!followsAnswers() || !isSuggested() && unchanged) {
 			return following(advised);
 		}
 		List<Set<Role>> roles = isSuggested() ? advised : withReplicas(advised);
-		spare.addAll(0, members());
+		List<HostRow> spare = new ArrayList<>(members());
+		spare.addAll(this.spare);
 		List<Optional<HostRow>> sameJob = new ArrayList<>();
 		for (Set<Role> wanted : roles) {
 			sameJob.add(take(spare, (row) -> job(row.roles()).equals(job(wanted))));
@@ -130,7 +163,8 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 				.or(() -> same);
 			laid.add(host.orElse(HostRow.empty(wanted)).with(wanted));
 		}
-		return new SiteRows(this.prefix, withMembers(laid).rows, with(laid.subList(0, advised.size())).layout())
+		return withMembers(laid).withSpare(spare)
+			.suggesting(with(laid.subList(0, advised.size())).layout())
 			.asProposed();
 	}
 
@@ -173,15 +207,29 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 	/**
 	 * The row with a host's address or name, or else an empty row, or else the next one.
 	 */
-	int placeOf(HostRow host) {
+	int placeOf(PastedHost pasted) {
+		HostRow host = HostRow.of("", pasted.fields());
 		Predicate<HostRow> same = (row) -> Stream.of("address", "name")
 			.anyMatch((id) -> host.has(id) && row.value(id).strip().equalsIgnoreCase(host.value(id)));
 		return Stream.of(same, HostRow::isBlank)
-			.flatMap((fits) -> IntStream.range(0, this.rows.size())
-				.filter((index) -> fits.test(this.rows.get(index)))
-				.boxed())
+			.flatMap((fits) -> positions().filter((index) -> fits.test(this.rows.get(index))).boxed())
 			.findFirst()
 			.orElse(Math.min(this.rows.size(), MOST - 1));
+	}
+
+	/**
+	 * A pasted host continues the row with its address, or a row without any in its
+	 * place.
+	 */
+	String keyFor(PastedHost host, int place) {
+		String address = host.fields().getOrDefault("address", "");
+		return positions()
+			.filter((index) -> this.rows.get(index).has("address")
+					? this.rows.get(index).value("address").strip().equals(address) : index == place)
+			.mapToObj(this.rows::get)
+			.max(Comparator.comparing((row) -> row.has("address")))
+			.map(HostRow::key)
+			.orElse("");
 	}
 
 	/** A row keeps the values and roles that the text doesn't state. */
@@ -195,56 +243,25 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 		return with(all);
 	}
 
-	/** The rows as form fields. */
-	Map<String, String> fields() {
-		Map<String, String> fields = new LinkedHashMap<>();
-		for (int index = 0; index < this.rows.size(); index++) {
-			HostRow row = this.rows.get(index);
-			String start = name(index) + ".";
-			// Even an empty name marks a row.
-			fields.put(start + "name", "");
-			row.values()
-				.keySet()
-				.stream()
-				.filter(row::has)
-				.sorted()
-				.forEach((id) -> fields.put(start + id, row.value(id)));
-			fields.put(start + StatedRoles.FIELD, String.join(", ", row.roleIds()));
-		}
-		return fields;
-	}
-
 	private SiteRows withMembers(List<HostRow> members) {
 		return with(Stream.concat(members.stream(), this.rows.stream().filter(HostRow::isBackup)).toList());
 	}
 
 	/** Ends the list with one row for a backup host, or with none. */
 	SiteRows withBackupRow(boolean wanted) {
-		return with(
-				Stream
-					.concat(members().stream(),
-							Stream
-								.concat(this.rows.stream().filter(HostRow::isBackup),
-										Stream.of(HostRow.empty(HostRow.BACKUP)))
-								.limit(wanted ? 1 : 0))
-					.toList());
+		HostRow backup = this.rows.stream().filter(HostRow::isBackup).findFirst().orElse(HostRow.empty(HostRow.BACKUP));
+		return with(wanted ? Stream.concat(members().stream(), Stream.of(backup)).toList() : members());
 	}
 
-	/**
-	 * Applies a button, whose value is this prefix to add a row, or a row's name to
-	 * remove it.
-	 */
-	SiteRows edited(String button) {
-		List<HostRow> old = members();
-		List<HostRow> left = new ArrayList<>(IntStream.range(0, old.size())
-			.filter((index) -> !name(index).equals(button))
-			.mapToObj(old::get)
-			.toList());
-		if (this.prefix.equals(button) && left.size() < MOST) {
+	/** Applies a button that adds or removes a row. */
+	SiteRows pressed(Press press) {
+		List<HostRow> left = new ArrayList<>(members());
+		if (press.equals(new Press.Add(this.prefix)) && left.size() < MOST) {
 			left.add(HostRow.empty(rolesOfNewRow()));
 		}
-		if (left.size() == 1 && old.size() > 1) {
-			left.set(0, left.get(0).with(Set.of(Role.POSTGRESQL, Role.ETCD)));
+		if (press instanceof Press.Remove(String key) && left.removeIf((row) -> row.key().equals(key))
+				&& left.size() == 1) {
+			left.set(0, left.getFirst().with(Set.of(Role.POSTGRESQL, Role.ETCD)));
 		}
 		return followsAnswers() ? withMembers(left).asProposed() : withMembers(left);
 	}
@@ -254,13 +271,17 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 		List<String> missing = new ArrayList<>(Typed.list(advised()));
 		Typed.list(layout()).forEach(missing::remove);
 		if (followsAnswers() && !missing.isEmpty() && members().size() < Typed.list(advised()).size()) {
-			return HostRow.of(Map.of(StatedRoles.FIELD, missing.get(0))).roles();
+			return HostRow.of("", Map.of(StatedRoles.FIELD, missing.get(0))).roles();
 		}
 		return (members().size() < 3) ? Set.of(Role.POSTGRESQL, Role.ETCD) : Set.of(Role.POSTGRESQL);
 	}
 
 	public String name(int index) {
-		return this.prefix + "[" + index + "]";
+		return name(this.prefix, index);
+	}
+
+	static String name(String prefix, int index) {
+		return prefix + "[" + index + "]";
 	}
 
 	public boolean isSecond() {
@@ -274,14 +295,21 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested) {
 		return kind + number + (isSecond() ? "-b" : "");
 	}
 
+	/** The typed name, or else the default. */
+	String nameInFiles(int index) {
+		return this.rows.get(index).orElse("name", hostName(index)).value("name");
+	}
+
 	/** What the host is for: pg, lb, witness, etcd or backup. */
 	public String kind(HostRow row) {
 		if (row.roles().equals(Set.of(Role.ETCD))) {
 			return (this.rows.stream().filter((other) -> other.roles().equals(row.roles())).count() == 1) ? "witness"
 					: "etcd";
 		}
-		return row.isBackup() ? "backup"
-				: (row.roles().contains(Role.HAPROXY) && !row.roles().contains(Role.POSTGRESQL)) ? "lb" : "pg";
+		if (row.isBackup()) {
+			return "backup";
+		}
+		return job(row.roles()).equals(Optional.of(Role.HAPROXY)) ? "lb" : "pg";
 	}
 
 	public String exampleAddress(int index) {

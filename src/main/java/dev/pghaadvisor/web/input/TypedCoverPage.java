@@ -11,8 +11,6 @@ import dev.pghaadvisor.report.view.CoverPage;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.text.Message;
 
-import org.springframework.util.MultiValueMap;
-
 /** Reads a report's cover page from the fields of a form. */
 public final class TypedCoverPage {
 
@@ -33,7 +31,7 @@ public final class TypedCoverPage {
 	}
 
 	/** Lists the errors in the fields, if any. */
-	public static List<InputError> errors(MultiValueMap<String, String> typed) {
+	public static List<InputError> errors(FormValues typed) {
 		return FIELDS.stream()
 			.filter((name) -> !name.equals(REVISES) && !CoverPage.fits(value(typed, name)))
 			.map((name) -> new InputError(name, Message.of("invalid.too-long"),
@@ -45,7 +43,7 @@ public final class TypedCoverPage {
 	 * Reads the cover page.
 	 * @throws IllegalArgumentException if there are {@link #errors}
 	 */
-	public static CoverPage read(MultiValueMap<String, String> typed) {
+	public static CoverPage read(FormValues typed) {
 		String revises = value(typed, REVISES);
 		return new CoverPage(value(typed, MADE_FOR), value(typed, MADE_BY), value(typed, PURPOSE),
 				revises.matches("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d") ? revises : "");
@@ -63,9 +61,8 @@ public final class TypedCoverPage {
 		FIELDS.forEach((field) -> form.remove(field, ""));
 	}
 
-	private static String value(MultiValueMap<String, String> typed, String name) {
-		String value = typed.getFirst(name);
-		return (value != null) ? Printable.seen(value).strip() : "";
+	private static String value(FormValues typed, String name) {
+		return Printable.seen(typed.text(name)).strip();
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.inventory.OwnSetting;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.inventory.StatedSize;
@@ -18,9 +19,6 @@ import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.hosts.PastedHosts;
-
-import org.springframework.util.MultiValueMap;
-import org.springframework.util.StringUtils;
 
 /**
  * Converts the inventory between form fields and the API's format. Validation is left to
@@ -40,8 +38,8 @@ public final class TypedInventory {
 		.compile("hosts\\[([0-9]{1,4})\\][.](" + String.join("|", HOST_FIELDS) + ")");
 
 	private static final List<String> BESIDE_FIELDS = List.of(PastedHosts.FIELD, "madeFor", "madeBy", "purpose",
-			TypedCoverPage.REVISES, "addresses", HostSheet.ROWS, HostSheet.LATER, "hostsSuggested", "standbySuggested",
-			"sshUser", "sshPort", KeptChoice.SHOWN, UnusedHosts.BACKUPS);
+			TypedCoverPage.REVISES, "addresses", PostedForm.ROWS, PostedForm.LATER, "hostsSuggested",
+			"standbySuggested", "sshUser", "sshPort", KeptChoice.SHOWN, UnusedHosts.BACKUPS);
 
 	private TypedInventory() {
 	}
@@ -51,11 +49,11 @@ public final class TypedInventory {
 	}
 
 	/** Converts form fields to the API's format. */
-	public static Map<String, Object> json(MultiValueMap<String, String> typed) {
+	static InventoryRequest request(FormValues typed) {
 		Map<String, Object> json = new LinkedHashMap<>();
 		List<Map<String, String>> hosts = rows(SiteRows.FIRST, typed);
 		for (String name : FIELDS) {
-			String value = typed.getFirst(name);
+			String value = typed.first(name);
 			if (value != null && !(value.isBlank() && name.equals(InventoryFields.VIP.id()))) {
 				json.put(name, value);
 			}
@@ -63,11 +61,7 @@ public final class TypedInventory {
 		if (!hosts.isEmpty()) {
 			json.put("hosts", hosts);
 		}
-		return json;
-	}
-
-	public static boolean isPasted(MultiValueMap<String, String> typed) {
-		return StringUtils.hasText(typed.getFirst(PastedHosts.FIELD));
+		return new InventoryRequest(json);
 	}
 
 	/** Converts the API's format to form fields. */
@@ -118,8 +112,8 @@ public final class TypedInventory {
 	/**
 	 * The fields that describe the hosts and the report, for a page that passes them on.
 	 */
-	public static Map<String, String> kept(MultiValueMap<String, String> typed) {
-		Map<String, String> kept = new LinkedHashMap<>(typed.toSingleValueMap());
+	public static Map<String, String> kept(FormValues typed) {
+		Map<String, String> kept = typed.toMap();
 		kept.keySet()
 			.removeIf((name) -> Built.FIELDS.contains(name) || name.equals(StatedSize.FIELD) || !isOfHostsStep(name));
 		kept.replaceAll((name, value) -> name.endsWith(StatedRoles.FIELD) ? ticked(name, typed) : value);
@@ -129,12 +123,13 @@ public final class TypedInventory {
 	private static boolean isOfHostsStep(String field) {
 		String name = field.startsWith(UnusedHosts.PREFIX) ? field.substring(UnusedHosts.PREFIX.length()) : field;
 		return FIELDS.contains(name) || BESIDE_FIELDS.contains(name)
-				|| isHostField(name.replaceFirst("^" + SiteRows.SECOND, SiteRows.FIRST));
+				|| HOST_FIELD.matcher(name.replaceFirst("^" + SiteRows.SECOND, SiteRows.FIRST)).matches();
 	}
 
 	/** Returns a notice for each unknown field, up to five. */
-	public static List<Message> unknown(MultiValueMap<String, String> typed) {
-		return typed.keySet()
+	public static List<Message> unknown(FormValues typed) {
+		return typed.byName()
+			.keySet()
 			.stream()
 			.filter((name) -> !FIELDS.contains(name) && !HOST_FIELD.matcher(name).matches())
 			.limit(5)
@@ -143,19 +138,19 @@ public final class TypedInventory {
 	}
 
 	/** Each ticked box sends one value. */
-	private static String ticked(String name, MultiValueMap<String, String> typed) {
-		return String.join(", ", typed.getOrDefault(name, List.of()));
+	private static String ticked(String name, FormValues typed) {
+		return String.join(", ", typed.all(name));
 	}
 
 	/** The fields of each host. */
-	static List<Map<String, String>> rows(String site, MultiValueMap<String, String> typed) {
+	static List<Map<String, String>> rows(String site, FormValues typed) {
 		List<Map<String, String>> hosts = new ArrayList<>();
-		for (int index = 0; typed.containsKey(site + "[" + index + "].name")
-				|| typed.containsKey(site + "[" + index + "].address"); index++) {
+		for (int index = 0; typed.has(site + "[" + index + "].name")
+				|| typed.has(site + "[" + index + "].address"); index++) {
 			Map<String, String> host = new LinkedHashMap<>();
 			for (String part : HOST_FIELDS) {
 				String name = site + "[" + index + "]." + part;
-				String value = typed.getFirst(name);
+				String value = typed.first(name);
 				if (value != null) {
 					host.put(part, part.equals(StatedRoles.FIELD) ? ticked(name, typed) : value);
 				}
@@ -163,10 +158,6 @@ public final class TypedInventory {
 			hosts.add(host);
 		}
 		return hosts;
-	}
-
-	static boolean isHostField(String name) {
-		return HOST_FIELD.matcher(name).matches();
 	}
 
 }

@@ -1,15 +1,12 @@
 package dev.pghaadvisor.web.landing;
 
 import java.io.IOException;
-import java.util.List;
 
 import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
-import org.springframework.util.LinkedMultiValueMap;
-import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.multipart.MultipartFile;
@@ -22,6 +19,7 @@ import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.AnswersUpload;
 import dev.pghaadvisor.web.input.Drafts;
+import dev.pghaadvisor.web.input.FormValues;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.TypedInventory;
 import dev.pghaadvisor.web.wizard.HostsPage;
@@ -72,14 +70,12 @@ class AnswersFileController {
 		EarlierAnswers migrated = saved.migrated(this.advisor.ruleBook());
 		model.addAttribute("unasked", migrated.unasked());
 		EarlierAnswers request = saved.isGenerated(migrated) ? migrated.spelledOut(this.advisor.ruleBook()) : migrated;
-		MultiValueMap<String, String> typed = new LinkedMultiValueMap<>();
-		typed.setAll(TypedInventory.fields(request.inventory().fields()));
-		GivenAnswers given = GivenAnswers
-			.of(this.advisor.questionnaire(), MultiValueMap.fromSingleValue(request.stated()))
+		FormValues typed = FormValues.of(TypedInventory.fields(request.inventory().fields()));
+		GivenAnswers given = GivenAnswers.of(this.advisor.questionnaire(), FormValues.of(request.stated()))
 			.withInventory(request.inventory());
-		if (given.running()) {
+		if (given.running() && !typed.has(InventoryFields.KEPT_HOST.id())) {
 			// A cluster without a kept server has answered that question with "None".
-			typed.putIfAbsent(InventoryFields.KEPT_HOST.id(), List.of(""));
+			typed = typed.with(InventoryFields.KEPT_HOST.id(), "");
 		}
 		return this.page.show(this.drafts.ofForm(given.with(TypedInventory.unknown(typed)), typed), model);
 	}

@@ -5,20 +5,8 @@ import java.util.function.Supplier;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.pghaadvisor.store.Created;
-import dev.pghaadvisor.store.Deletion;
-import dev.pghaadvisor.store.Reports;
-import dev.pghaadvisor.store.StoreDisk;
-import dev.pghaadvisor.store.StoreFullException;
-import dev.pghaadvisor.web.input.Draft;
-import dev.pghaadvisor.web.input.Drafts;
-import dev.pghaadvisor.web.input.TypedCoverPage;
-import dev.pghaadvisor.web.server.StoreErrors;
-import dev.pghaadvisor.web.server.WebProperties;
-import dev.pghaadvisor.web.wizard.HostsPage;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.dao.DataAccessException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -26,13 +14,24 @@ import org.springframework.http.MediaType;
 import org.springframework.stereotype.Controller;
 import org.springframework.transaction.TransactionException;
 import org.springframework.ui.Model;
-import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.CookieValue;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.server.ResponseStatusException;
+
+import dev.pghaadvisor.store.Created;
+import dev.pghaadvisor.store.Deletion;
+import dev.pghaadvisor.store.Reports;
+import dev.pghaadvisor.store.StoreDisk;
+import dev.pghaadvisor.store.StoreFullException;
+import dev.pghaadvisor.web.input.Draft;
+import dev.pghaadvisor.web.input.Drafts;
+import dev.pghaadvisor.web.input.FormValues;
+import dev.pghaadvisor.web.input.TypedCoverPage;
+import dev.pghaadvisor.web.server.StoreErrors;
+import dev.pghaadvisor.web.server.WebProperties;
+import dev.pghaadvisor.web.wizard.HostsPage;
 
 /**
  * Stores a report from a form submission, and lets the browser that created the report
@@ -72,12 +71,11 @@ class ReportFormController {
 	}
 
 	@PostMapping(path = "/reports", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	String create(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletResponse response) {
+	String create(FormValues form, Model model, HttpServletResponse response) {
 		// Back can only show a submitted form again if the browser may keep it.
 		response.setHeader(HttpHeaders.CACHE_CONTROL, "no-cache, private");
 		Draft draft = this.drafts.ofForm(form);
-		Draft shared = EXAMPLE_ADDRESSES.equals(form.getFirst("addresses")) ? this.drafts.withoutAddresses(draft)
-				: draft;
+		Draft shared = EXAMPLE_ADDRESSES.equals(form.first("addresses")) ? this.drafts.withoutAddresses(draft) : draft;
 		if (!shared.isReady()) {
 			return this.page.refuse(draft.withErrorsOf(shared), model, response);
 		}
@@ -125,11 +123,11 @@ class ReportFormController {
 		return "created";
 	}
 
-	private Created createOnce(Draft draft, MultiValueMap<String, String> typed) {
-		boolean real = REAL_ADDRESSES.equals(typed.getFirst("addresses"));
+	private Created createOnce(Draft draft, FormValues typed) {
+		boolean real = REAL_ADDRESSES.equals(typed.first("addresses"));
 		Supplier<Created> create = () -> this.reports.create(draft.recommendation(), real, TypedCoverPage.read(typed),
 				draft.shared(real));
-		String token = typed.getFirst("_csrf");
+		String token = typed.first("_csrf");
 		return (token != null) ? this.sent.get(new Sent(token, typed.hashCode()), (form) -> create.get())
 				: create.get();
 	}

@@ -3,21 +3,20 @@ package dev.pghaadvisor.web.wizard;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.questionnaire.Questionnaire;
-import dev.pghaadvisor.web.input.AssumptionForm;
-import dev.pghaadvisor.web.input.GivenAnswers;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.stereotype.Component;
-import org.springframework.util.LinkedMultiValueMap;
-import org.springframework.util.MultiValueMap;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+
+import dev.pghaadvisor.advice.Advisor;
+import dev.pghaadvisor.questionnaire.Questionnaire;
+import dev.pghaadvisor.web.input.AssumptionForm;
+import dev.pghaadvisor.web.input.FormValues;
+import dev.pghaadvisor.web.input.GivenAnswers;
 
 /** Adds the answers to links between pages, because there is no session. */
 @Component
@@ -45,8 +44,7 @@ class CarriedAnswers implements WebMvcConfigurer, HandlerInterceptor {
 
 	/** Returns the answers from the page's model, falling back to those in the URL. */
 	private Map<String, String> carried(@Nullable String address, Map<String, Object> model) {
-		MultiValueMap<String, String> query = GivenAnswers.parameters("?" + ((address != null) ? address : ""))
-			.orElseGet(LinkedMultiValueMap::new);
+		FormValues query = FormValues.ofLink("?" + ((address != null) ? address : "")).orElse(FormValues.EMPTY);
 		Map<String, String> carried = new LinkedHashMap<>();
 		if (model.get(GivenAnswers.CURRENT) instanceof Map<?, ?> current) {
 			current.forEach((question, option) -> carried.put(question.toString(), option.toString()));

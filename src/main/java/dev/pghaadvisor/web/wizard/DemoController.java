@@ -1,21 +1,20 @@
 package dev.pghaadvisor.web.wizard;
 
+import jakarta.servlet.http.HttpServletResponse;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+
 import dev.pghaadvisor.advice.Demo;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
+import dev.pghaadvisor.web.input.FormValues;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.Resume;
-import jakarta.servlet.http.HttpServletResponse;
-
-import org.springframework.http.MediaType;
-import org.springframework.stereotype.Controller;
-import org.springframework.ui.Model;
-import org.springframework.util.MultiValueMap;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 
 /** Offers the laptop demo, which needs no hosts. */
 @Controller
@@ -33,12 +32,12 @@ class DemoController {
 	}
 
 	@GetMapping(ROUTE)
-	String ofLink(@RequestParam MultiValueMap<String, String> query, Model model, HttpServletResponse response) {
+	String ofLink(FormValues query, Model model, HttpServletResponse response) {
 		return show(this.drafts.ofLink(query), model, response);
 	}
 
 	@PostMapping(path = ROUTE, consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	String withHosts(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletResponse response) {
+	String withHosts(FormValues form, Model model, HttpServletResponse response) {
 		AdvicePage.posted(ROUTE, model);
 		return show(this.drafts.ofForm(form), model, response);
 	}

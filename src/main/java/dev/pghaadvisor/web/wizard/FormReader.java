@@ -3,7 +3,6 @@ package dev.pghaadvisor.web.wizard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -18,9 +17,8 @@ import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.hosts.PastedHosts;
 import dev.pghaadvisor.web.input.FormField;
+import dev.pghaadvisor.web.input.FormValues;
 import dev.pghaadvisor.web.input.TypedInventory;
-
-import org.springframework.util.MultiValueMap;
 
 /** Builds form fields and tracks which errors are shown beside a field. */
 final class FormReader {
@@ -36,7 +34,7 @@ final class FormReader {
 
 	private final Map<String, String> values;
 
-	private final MultiValueMap<String, String> typed;
+	private final FormValues typed;
 
 	private final List<InputError> unplaced;
 
@@ -45,8 +43,7 @@ final class FormReader {
 	/**
 	 * @param urgent the errors to show even beside a field that is still empty
 	 */
-	FormReader(ClusterPlan plan, MultiValueMap<String, String> typed, List<InputError> errors,
-			Predicate<InputError> urgent) {
+	FormReader(ClusterPlan plan, FormValues typed, List<InputError> errors, Predicate<InputError> urgent) {
 		this.plan = plan;
 		this.values = TypedInventory.fields(plan.inventory().toMap());
 		this.typed = typed;
@@ -58,7 +55,7 @@ final class FormReader {
 		String name = field.id();
 		String example = REQUIRED.getOrDefault(name, (field == InventoryFields.BACKUP_HOST_NAME) ? "backup1" : "");
 		String fallback = (field.isDerived() || !example.isEmpty()) ? "" : this.values.getOrDefault(name, "");
-		String value = Objects.toString(this.typed.getFirst(name), "");
+		String value = this.typed.text(name);
 		if (field == InventoryFields.BALANCER_CIDRS && this.plan.subnets().areProxied()) {
 			return field(name, field, value, "192.0.2.0/24");
 		}
@@ -84,8 +81,7 @@ final class FormReader {
 	}
 
 	FormField field(String name, Message label, Message hint) {
-		return new FormField(name, id(name), label, hint,
-				Printable.seen(Objects.toString(this.typed.getFirst(name), "")),
+		return new FormField(name, id(name), label, hint, Printable.seen(this.typed.text(name)),
 				Message.joined("\n", messages(take(name))));
 	}
 
@@ -93,8 +89,7 @@ final class FormReader {
 	FormField pasted() {
 		List<Message> sentences = messages(take(PastedHosts.FIELD));
 		return new FormField(PastedHosts.FIELD, PastedHosts.FIELD, Message.of("field.pasted"), Message.NONE,
-				Printable.seen(Objects.toString(this.typed.getFirst(PastedHosts.FIELD), "")),
-				Message.joined("\n", sentences));
+				Printable.seen(this.typed.text(PastedHosts.FIELD)), Message.joined("\n", sentences));
 	}
 
 	/**

@@ -8,6 +8,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
@@ -18,9 +20,8 @@ import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.FormField;
 import dev.pghaadvisor.web.input.HostRow;
-import dev.pghaadvisor.web.input.HostSheet;
+import dev.pghaadvisor.web.input.PostedForm;
 import dev.pghaadvisor.web.input.SiteRows;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A machine's inputs.
@@ -43,7 +44,7 @@ record HostFields(String name, Message legend, String site, List<FormField> main
 		String prefix = site.name(index) + ".";
 		BiFunction<InventoryField<?>, String, FormField> input = (field, sample) -> reader.field(prefix + field.id(),
 				field, row.value(field.id()), sample);
-		HostSheet.SHARED.stream()
+		PostedForm.SHARED.stream()
 			.filter((field) -> row.value(field.id()).isBlank())
 			.forEach((field) -> reader.move(prefix + field.id(), (error) -> field.id()));
 		List<FormField> main = List.of(input.apply(InventoryFields.HOST_NAME, site.hostName(index)),

@@ -2,6 +2,19 @@ package dev.pghaadvisor.web.wizard;
 
 import java.util.SortedMap;
 
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.server.ResponseStatusException;
+
 import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.text.Message;
@@ -10,22 +23,8 @@ import dev.pghaadvisor.web.files.FileLinks;
 import dev.pghaadvisor.web.files.FilesPage;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
+import dev.pghaadvisor.web.input.FormValues;
 import dev.pghaadvisor.web.server.FilesParameter;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
-
-import org.springframework.http.ContentDisposition;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
-import org.springframework.stereotype.Controller;
-import org.springframework.ui.Model;
-import org.springframework.util.CollectionUtils;
-import org.springframework.util.MultiValueMap;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.ModelAttribute;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.server.ResponseStatusException;
 
 /**
  * The third step and its buttons. They post the draft, because names and addresses must
@@ -52,18 +51,18 @@ class HostsController {
 	}
 
 	@GetMapping(HostsPage.ROUTE)
-	String start(@RequestParam MultiValueMap<String, String> query, Model model) {
+	String start(FormValues query, Model model) {
 		return this.page.show(this.drafts.ofLink(query), model);
 	}
 
 	@PostMapping(path = HostsPage.ROUTE, consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	String update(@RequestParam MultiValueMap<String, String> form, Model model) {
+	String update(FormValues form, Model model) {
 		return this.page.show(this.drafts.ofForm(form), model);
 	}
 
 	/** Updates the preview while the user types. */
 	@PostMapping(path = "/hosts/drawing", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	String preview(@RequestParam MultiValueMap<String, String> form, Model model) {
+	String preview(FormValues form, Model model) {
 		return this.page.showPreview(withDesign(form), model);
 	}
 
@@ -72,12 +71,12 @@ class HostsController {
 	 * errors.
 	 */
 	@PostMapping(path = "/hosts/file", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	Object previewedFile(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletResponse response) {
+	Object previewedFile(FormValues form, Model model, HttpServletResponse response) {
 		Draft draft = withDesign(form);
 		return hasFiles(draft) ? this.page.preview(draft).shown().download() : this.page.refuse(draft, model, response);
 	}
 
-	private Draft withDesign(MultiValueMap<String, String> form) {
+	private Draft withDesign(FormValues form) {
 		Draft draft = this.drafts.ofForm(form);
 		if (!draft.recommendation().hasBundle()) {
 			throw new ResponseStatusException(HttpStatus.BAD_REQUEST);
@@ -87,8 +86,7 @@ class HostsController {
 
 	/** Returns the zip, or the form with its errors. */
 	@PostMapping(path = "/advice/bundle.zip", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	Object zip(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletRequest request,
-			HttpServletResponse response) {
+	Object zip(FormValues form, Model model, HttpServletRequest request, HttpServletResponse response) {
 		Draft draft = this.drafts.ofForm(form);
 		// The demo has its own addresses, so the form can be incomplete.
 		boolean demo = FilesParameter.of(request) == BundleKind.DEMO && draft.given().replaced().isEmpty();
@@ -101,35 +99,33 @@ class HostsController {
 	}
 
 	@PostMapping(path = "/advice/raw", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	Object raw(@RequestParam String path, @RequestParam MultiValueMap<String, String> form, Model model,
-			HttpServletRequest request, HttpServletResponse response) {
-		Draft draft = this.drafts.ofForm(form);
-		if (!hasFiles(draft)) {
-			return this.page.refuse(draft, model, response);
-		}
-		return Downloads.text(files(draft, FilesParameter.of(request)), path,
-				form.containsKey("download") ? ContentDisposition.attachment() : ContentDisposition.inline());
-	}
-
-	/** The path is a field, because it contains a host's name. */
-	@PostMapping(path = "/advice/files", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	String viewer(@RequestParam MultiValueMap<String, String> form, Model model, HttpServletRequest request,
+	Object raw(@RequestParam String path, FormValues form, Model model, HttpServletRequest request,
 			HttpServletResponse response) {
 		Draft draft = this.drafts.ofForm(form);
 		if (!hasFiles(draft)) {
 			return this.page.refuse(draft, model, response);
 		}
+		return Downloads.text(files(draft, FilesParameter.of(request)), path,
+				form.has("download") ? ContentDisposition.attachment() : ContentDisposition.inline());
+	}
+
+	/** The path is a field, because it contains a host's name. */
+	@PostMapping(path = "/advice/files", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
+	String viewer(FormValues form, Model model, HttpServletRequest request, HttpServletResponse response) {
+		Draft draft = this.drafts.ofForm(form);
+		if (!hasFiles(draft)) {
+			return this.page.refuse(draft, model, response);
+		}
 		BundleKind kind = FilesParameter.of(request);
-		// A button comes after the field with the path that the page shows.
-		String path = CollectionUtils.lastElement(form.get("path"));
-		if (draft.fitsInLink() && path == null) {
+		String path = form.last("path");
+		if (draft.fitsInLink() && !form.has("path")) {
 			return "redirect:" + FilesPage.link(draft.parameters(), kind);
 		}
 		AdvicePage.posted("/advice/files", model);
 		SortedMap<String, byte[]> files = files(draft, kind);
 		// The other zip can lack the file, and its host can have been renamed since.
-		String page = FilesPage.show(files, (path != null && files.containsKey(path)) ? path : null,
-				form.getFirst(FilesPage.BESIDE), FileLinks.NONE, model);
+		String page = FilesPage.show(files, files.containsKey(path) ? path : null, form.first(FilesPage.BESIDE),
+				FileLinks.NONE, model);
 		FilesPage.addDraft(draft, draft.parameters(), kind, model);
 		return page;
 	}

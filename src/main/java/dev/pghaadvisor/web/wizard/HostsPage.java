@@ -2,6 +2,11 @@ package dev.pghaadvisor.web.wizard;
 
 import java.util.function.UnaryOperator;
 
+import jakarta.servlet.http.HttpServletResponse;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+import org.springframework.ui.Model;
+
 import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.web.files.Downloads;
@@ -9,11 +14,6 @@ import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.HostTable;
 import dev.pghaadvisor.web.input.Resume;
-import jakarta.servlet.http.HttpServletResponse;
-
-import org.springframework.http.HttpStatus;
-import org.springframework.stereotype.Component;
-import org.springframework.ui.Model;
 
 /**
  * The third step, which takes the hosts, previews the configs and offers the downloads.
@@ -93,7 +93,7 @@ public class HostsPage {
 	private static InventoryForm form(Draft draft, ClusterPlan plan, boolean submitted) {
 		HostTable table = draft.table();
 		return InventoryForm.of(draft, plan,
-				(error) -> submitted || table.sheet() == null || table.questions().contains(error));
+				(error) -> submitted || table.form() == null || table.questions().contains(error));
 	}
 
 }

@@ -26,12 +26,11 @@ import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.CarriedOver;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.FormField;
+import dev.pghaadvisor.web.input.FormValues;
+import dev.pghaadvisor.web.input.FormWriter;
 import dev.pghaadvisor.web.input.HostRow;
-import dev.pghaadvisor.web.input.HostSheet;
 import dev.pghaadvisor.web.input.KeptChoice;
-import dev.pghaadvisor.web.input.UnusedHosts;
-
-import org.springframework.util.MultiValueMap;
+import dev.pghaadvisor.web.input.PostedForm;
 
 /**
  * The inventory form, which keeps the user's input and shows errors beside their fields.
@@ -45,7 +44,7 @@ import org.springframework.util.MultiValueMap;
  */
 record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts, List<HostFields> standby,
 		List<QuestionView> questions, List<Message> general, Map<String, String> built, Map<String, String> unused,
-		HostSheet sheet) {
+		PostedForm sheet) {
 
 	/**
 	 * Questions that decide which addresses the form needs, so users can change them in
@@ -71,9 +70,9 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 
 	static InventoryForm of(Draft draft, ClusterPlan plan, Predicate<InputError> urgent) {
-		HostSheet sheet = draft.sheet(plan);
+		PostedForm sheet = draft.form(plan);
 		List<InputError> errors = draft.errors();
-		MultiValueMap<String, String> typed = sheet.typed();
+		FormValues typed = sheet.values();
 		FormReader reader = new FormReader(plan, typed, errors, urgent);
 		Map<String, List<FormField>> groups = new LinkedHashMap<>(Map.of("PASTED", List.of(reader.pasted())));
 		moveToRows(sheet, reader);
@@ -85,7 +84,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 			.forEach((field) -> groups.computeIfAbsent(section(field, plan), (group) -> new ArrayList<>())
 				.add(reader.field(field)));
 		groups.put("SSH",
-				HostSheet.SHARED.stream()
+				PostedForm.SHARED.stream()
 					.map((field) -> reader.field(field.id(), field, sheet.text(field.id()),
 							(field == InventoryFields.HOST_SSH_PORT) ? "22" : ""))
 					.toList());
@@ -94,11 +93,10 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 					.stream()
 					.map((field) -> reader.field(field.name(), field.label(), field.hint()))
 					.toList());
-		Map<String, String> built = new LinkedHashMap<>(typed.toSingleValueMap());
-		built.keySet().retainAll(Built.FIELDS);
+		Map<String, String> built = typed.only(Built.FIELDS::contains).toMap();
 		built.putIfAbsent("entry", plan.shape().entry().id());
 		// A loaded file has settled every answer, so small changes need no other page.
-		boolean loaded = (draft.given().running() || typed.containsKey(CarriedOver.FIELD)) && !sheet.isEmpty();
+		boolean loaded = (draft.given().running() || typed.has(CarriedOver.FIELD)) && !sheet.isEmpty();
 		List<QuestionView> questions = QuestionView.all(draft.given().with(plan.advice().answers()))
 			.filter((one) -> switch (one.question().id()) {
 				case "backups" -> true;
@@ -121,10 +119,10 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	 * The inventory knows the second site's rows as lines, and each host's SSH details as
 	 * its own.
 	 */
-	private static void moveToRows(HostSheet sheet, FormReader reader) {
-		HostSheet.SHARED.stream()
-			.filter((field) -> sheet.text(HostSheet.ofBackupHost(field)).isBlank())
-			.forEach((field) -> reader.move(HostSheet.ofBackupHost(field), (error) -> field.id()));
+	private static void moveToRows(PostedForm sheet, FormReader reader) {
+		PostedForm.SHARED.stream()
+			.filter((field) -> sheet.text(PostedForm.ofBackupHost(field)).isBlank())
+			.forEach((field) -> reader.move(PostedForm.ofBackupHost(field), (error) -> field.id()));
 		String lines = InventoryFields.STANDBY_HOSTS.id();
 		if (!sheet.text(lines).isBlank()) {
 			return;
@@ -138,7 +136,7 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		}
 	}
 
-	private static boolean isAsked(InventoryField<?> field, ClusterPlan plan, HostSheet sheet) {
+	private static boolean isAsked(InventoryField<?> field, ClusterPlan plan, PostedForm sheet) {
 		// The style sheet shows these as the selection changes, which needs no script.
 		if (field.id().startsWith("backup") || field.id().startsWith("s3")
 				|| field == InventoryFields.MONITORING_CIDRS && plan.shape().platform().installed()) {
@@ -181,8 +179,8 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	 * What the user typed for hosts or a VIP that these answers have no use for. The form
 	 * keeps it for when the answers change back.
 	 */
-	private static Map<String, String> unused(ClusterPlan plan, HostSheet sheet, List<InputError> errors) {
-		Map<String, String> unused = new UnusedHosts(sheet).fields();
+	private static Map<String, String> unused(ClusterPlan plan, PostedForm sheet, List<InputError> errors) {
+		Map<String, String> unused = new FormWriter(sheet).unused();
 		List<InventoryField<?>> fields = new ArrayList<>(
 				List.of(InventoryFields.VIP, InventoryFields.INTERFACE, InventoryFields.VIRTUAL_ROUTER_ID));
 		if (sheet.second().members().size() > 1) {

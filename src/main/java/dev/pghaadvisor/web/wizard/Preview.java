@@ -18,10 +18,8 @@ import dev.pghaadvisor.web.files.Marks;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.FormField;
+import dev.pghaadvisor.web.input.FormValues;
 import dev.pghaadvisor.web.input.PasteOutcome;
-
-import org.springframework.util.CollectionUtils;
-import org.springframework.util.MultiValueMap;
 
 /**
  * What step three shows beside the form, and updates while the user types.
@@ -45,22 +43,17 @@ record Preview(InventoryForm form, StandIns standIns, FilePreview shown, List<St
 		StandIns standIns = StandIns.of(draft, form, drafts);
 		Recommendation completed = standIns.draft().recommendation();
 		ClusterPlan plan = Objects.requireNonNull(completed.plan());
-		MultiValueMap<String, String> typed = draft.table().fields();
+		FormValues typed = draft.table().posted();
 		// A paste's question is shown at once, even beside an empty field.
 		List<String> marked = Stream
-			.concat(Typed.list(chosen(typed, "marked")).stream(),
+			.concat(Typed.list(typed.last("marked")).stream(),
 					draft.table().questions().stream().map((asked) -> FormReader.id(asked.field())))
 			.toList();
 		PasteOutcome paste = draft.table().paste();
 		return new Preview(
 				form, standIns, FilePreview.of(SmallZip.isOffered(completed) ? SmallZip.plan(plan) : plan,
-						chosen(typed, "shownFile"), chosen(typed, "shownHost")),
+						typed.last("shownFile"), typed.last("shownHost")),
 				marked, (paste != null) ? paste.settling() : Message.NONE);
-	}
-
-	/** A button comes after the field with the earlier choice. */
-	private static String chosen(MultiValueMap<String, String> typed, String name) {
-		return Objects.toString(CollectionUtils.lastElement(typed.get(name)), "");
 	}
 
 	public Marks marks() {

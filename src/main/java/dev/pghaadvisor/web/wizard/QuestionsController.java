@@ -9,6 +9,16 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
+import jakarta.servlet.http.HttpServletResponse;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
+
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.plan.inventory.StatedSize;
@@ -21,20 +31,9 @@ import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.AssumptionForm;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
+import dev.pghaadvisor.web.input.FormValues;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.Resume;
-import jakarta.servlet.http.HttpServletResponse;
-
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
-import org.springframework.stereotype.Controller;
-import org.springframework.ui.Model;
-import org.springframework.util.MultiValueMap;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.ModelAttribute;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestHeader;
-import org.springframework.web.bind.annotation.RequestParam;
 
 /**
  * The first step, which asks the questions beside a live panel. Requests with hosts are
@@ -73,7 +72,7 @@ class QuestionsController {
 	}
 
 	@GetMapping(ROUTE)
-	String questions(@RequestParam MultiValueMap<String, String> query, Model model, HttpServletResponse response) {
+	String questions(FormValues query, Model model, HttpServletResponse response) {
 		GivenAnswers given = GivenAnswers.of(this.questionnaire, AssumptionForm.without(query));
 		if (!given.canonical() && given.replaced().isEmpty()) {
 			return "redirect:" + link(given, step(query), AssumptionForm.of(null, query));
@@ -82,10 +81,9 @@ class QuestionsController {
 	}
 
 	@PostMapping(path = ROUTE, consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	String questionsWithHosts(@RequestParam MultiValueMap<String, String> typed, Model model,
-			HttpServletResponse response) {
+	String questionsWithHosts(FormValues typed, Model model, HttpServletResponse response) {
 		Draft draft = this.drafts.ofForm(typed);
-		if (typed.containsKey(Resume.FIELD) && draft.fitsInLink() && draft.isReady()) {
+		if (typed.has(Resume.FIELD) && draft.fitsInLink() && draft.isReady()) {
 			return "redirect:" + link(draft.given(), step(typed), draft.assumptions());
 		}
 		model.addAttribute("resendTo", ROUTE);
@@ -93,13 +91,13 @@ class QuestionsController {
 		return show(draft, typed, model, response);
 	}
 
-	private String show(Draft draft, MultiValueMap<String, String> typed, Model model, HttpServletResponse response) {
+	private String show(Draft draft, FormValues typed, Model model, HttpServletResponse response) {
 		WizardController.remember(response);
 		String step = step(typed);
 		fill(draft, typed, model);
 		GivenAnswers suggested = draft.suggested();
 		model.addAttribute("step", step);
-		model.addAttribute("typedSize", typed.getFirst(StatedSize.FIELD));
+		model.addAttribute("typedSize", typed.first(StatedSize.FIELD));
 		model.addAttribute("deciding", this.advisor.deciding());
 		model.addAttribute("topics", Topic.all(suggested));
 		model.addAttribute("views",
@@ -110,18 +108,18 @@ class QuestionsController {
 
 	/** Returns only the parts of the questionnaire that an answer changes. */
 	@GetMapping(path = ROUTE, headers = LIVE)
-	String live(@RequestParam MultiValueMap<String, String> query,
-			@RequestHeader(name = SHOWN, defaultValue = "") String shown, Model model, HttpServletResponse response) {
+	String live(FormValues query, @RequestHeader(name = SHOWN, defaultValue = "") String shown, Model model,
+			HttpServletResponse response) {
 		return update(() -> this.drafts.ofLink(query), query, shown, model, response);
 	}
 
 	@PostMapping(path = ROUTE, headers = LIVE, consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	String liveWithHosts(@RequestParam MultiValueMap<String, String> typed,
-			@RequestHeader(name = SHOWN, defaultValue = "") String shown, Model model, HttpServletResponse response) {
+	String liveWithHosts(FormValues typed, @RequestHeader(name = SHOWN, defaultValue = "") String shown, Model model,
+			HttpServletResponse response) {
 		return update(() -> this.drafts.ofForm(typed), typed, shown, model, response);
 	}
 
-	private String update(Supplier<Draft> now, MultiValueMap<String, String> typed, String shown, Model model,
+	private String update(Supplier<Draft> now, FormValues typed, String shown, Model model,
 			HttpServletResponse response) {
 		// Planning is most of an update's work, so a free core takes the previous
 		// answers.
@@ -145,14 +143,14 @@ class QuestionsController {
 	}
 
 	/** The draft that the page shows until this update arrives. */
-	private Optional<Draft> before(String shown, MultiValueMap<String, String> typed) {
+	private Optional<Draft> before(String shown, FormValues typed) {
 		if (shown.isEmpty()) {
 			return Optional.empty();
 		}
 		return Optional.of(this.drafts.withAnswers(GivenAnswers.ofAddress(this.questionnaire, shown), typed));
 	}
 
-	private Resume fill(Draft draft, MultiValueMap<String, String> typed, Model model) {
+	private Resume fill(Draft draft, FormValues typed, Model model) {
 		Resume resume = new Resume(ROUTE, link(draft.given(), step(typed), draft.assumptions()), draft);
 		this.page.fill(resume, Recommendation::withoutAlternatives, model);
 		model.addAttribute("assumedGb", draft.recommendation().advice().answers().get(DatabaseSize.CHOICE).gigabytes());
@@ -164,8 +162,8 @@ class QuestionsController {
 	}
 
 	/** The section to open in the full questionnaire, or empty for the short wizard. */
-	private String step(MultiValueMap<String, String> query) {
-		String id = query.getFirst(GivenAnswers.STEP);
+	private String step(FormValues query) {
+		String id = query.first(GivenAnswers.STEP);
 		return (id == null) ? ""
 				: this.questionnaire.sections().stream().map(Section::id).filter(id::equals).findFirst().orElse("all");
 	}

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.web.wizard;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.plan.inventory.InventoryField;
@@ -9,12 +8,11 @@ import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.FormField;
+import dev.pghaadvisor.web.input.FormValues;
 import dev.pghaadvisor.web.input.TypedCoverPage;
 
-import org.springframework.util.MultiValueMap;
-
 /** The inputs of the Share dialog, with the values that the user typed. */
-record Sharing(MultiValueMap<String, String> typed) {
+record Sharing(FormValues typed) {
 
 	private static final String ADDRESSES = "addresses";
 
@@ -28,7 +26,7 @@ record Sharing(MultiValueMap<String, String> typed) {
 	 * Returns whether the report should have examples instead of the user's addresses.
 	 */
 	public boolean withheld() {
-		return !"with".equals(this.typed.getFirst(ADDRESSES));
+		return !"with".equals(this.typed.first(ADDRESSES));
 	}
 
 	/** The inputs that a report with example addresses keeps, for hosts.js. */
@@ -42,7 +40,7 @@ record Sharing(MultiValueMap<String, String> typed) {
 
 	/** The date of the report that the user is revising, or empty. */
 	public String revises() {
-		return Printable.seen(Objects.toString(this.typed.getFirst(TypedCoverPage.REVISES), ""));
+		return Printable.seen(this.typed.text(TypedCoverPage.REVISES));
 	}
 
 	/** Returns whether the dialog has an input of this name. */
@@ -52,8 +50,8 @@ record Sharing(MultiValueMap<String, String> typed) {
 	}
 
 	private FormField field(String name, String label, String hint) {
-		return new FormField(name, name, Message.of(label), Message.of(hint),
-				Printable.seen(Objects.toString(this.typed.getFirst(name), "")), Message.NONE);
+		return new FormField(name, name, Message.of(label), Message.of(hint), Printable.seen(this.typed.text(name)),
+				Message.NONE);
 	}
 
 }

@@ -12,9 +12,7 @@ import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.FormField;
-
-import org.springframework.util.LinkedMultiValueMap;
-import org.springframework.util.MultiValueMap;
+import dev.pghaadvisor.web.input.FormValues;
 
 /**
  * Completes a form with examples, so that the preview keeps the values that are valid.
@@ -44,11 +42,10 @@ record StandIns(Draft draft, List<StandIn> replaced) {
 		Map<String, StandIn> replaced = new LinkedHashMap<>();
 		for (int round = 0; round < ROUNDS && !draft.errors().isEmpty(); round++) {
 			InventoryForm form = (round == 0) ? withAllErrors : InventoryForm.withAllErrors(draft);
-			MultiValueMap<String, String> fields = new LinkedMultiValueMap<>();
-			fields.setAll(draft.fields());
+			FormValues fields = FormValues.of(draft.fields());
 			for (FormField field : toReplace(form)) {
 				String example = field.required() ? example(field, form, fields) : "";
-				fields.set(field.name(), example);
+				fields = fields.with(field.name(), example);
 				// An example's own error is none of the user's.
 				replaced.merge(field.name(), new StandIn(form.problem(field), example),
 						(first, next) -> new StandIn(first.problem(), example));
@@ -77,7 +74,7 @@ record StandIns(Draft draft, List<StandIn> replaced) {
 	}
 
 	/** A site's hosts and its VIP must share a subnet, so their examples move into it. */
-	private static String example(FormField field, InventoryForm form, MultiValueMap<String, String> fields) {
+	private static String example(FormField field, InventoryForm form, FormValues fields) {
 		if (EXAMPLES.containsKey(field.name()) || !Ipv4Address.isOne(field.sample())) {
 			return EXAMPLES.getOrDefault(field.name(), field.sample());
 		}
@@ -90,11 +87,7 @@ record StandIns(Draft draft, List<StandIn> replaced) {
 			.findFirst()
 			.orElse(field.sample())
 			.replaceFirst("\\d+$", "");
-		Set<String> taken = fields.toSingleValueMap()
-			.values()
-			.stream()
-			.map(StandIns::address)
-			.collect(Collectors.toSet());
+		Set<String> taken = fields.toMap().values().stream().map(StandIns::address).collect(Collectors.toSet());
 		return IntStream.iterate(new Ipv4Address(field.sample()).lastOctet(), (octet) -> octet + 1)
 			.mapToObj((octet) -> subnet + octet)
 			.filter((address) -> !taken.contains(address))

@@ -2,6 +2,15 @@ package dev.pghaadvisor.web.wizard;
 
 import java.util.function.UnaryOperator;
 
+import jakarta.servlet.http.HttpServletResponse;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.report.change.Consequence;
@@ -9,20 +18,10 @@ import dev.pghaadvisor.web.input.AssumptionForm;
 import dev.pghaadvisor.web.input.CarriedOver;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
+import dev.pghaadvisor.web.input.FormValues;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.HostTable;
 import dev.pghaadvisor.web.input.Resume;
-import jakarta.servlet.http.HttpServletResponse;
-
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
-import org.springframework.stereotype.Controller;
-import org.springframework.ui.Model;
-import org.springframework.util.MultiValueMap;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 
 /** The second step, which shows the recommendation and its details. */
 @Controller
@@ -57,7 +56,7 @@ class WizardController {
 	}
 
 	@GetMapping(ROUTE)
-	String advice(@RequestParam MultiValueMap<String, String> query, Model model, HttpServletResponse response) {
+	String advice(FormValues query, Model model, HttpServletResponse response) {
 		if (hasWrongSize(query)) {
 			return BACK_TO_QUESTIONS;
 		}
@@ -83,7 +82,7 @@ class WizardController {
 	 * user back.
 	 */
 	@PostMapping(path = ROUTE, consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	String adviceAgain(@RequestParam MultiValueMap<String, String> typed, Model model, HttpServletResponse response) {
+	String adviceAgain(FormValues typed, Model model, HttpServletResponse response) {
 		if (HostTable.isPassedOn(typed) && hasWrongSize(typed)) {
 			return BACK_TO_QUESTIONS;
 		}
@@ -94,11 +93,11 @@ class WizardController {
 					Consequence.of(before.recommendation().evaluation(), draft.recommendation().evaluation()));
 			model.addAttribute("undo", before.fields());
 		});
-		boolean resumed = typed.containsKey(Resume.FIELD);
+		boolean resumed = typed.has(Resume.FIELD);
 		if (!resumed && !HostTable.isPassedOn(typed) && this.hosts.needsLook(draft)) {
 			return this.hosts.show(draft, model);
 		}
-		if ((resumed || typed.containsKey(TO_LINK)) && draft.fitsInLink() && draft.isReady()) {
+		if ((resumed || typed.has(TO_LINK)) && draft.fitsInLink() && draft.isReady()) {
 			return "redirect:" + GivenAnswers.link(ROUTE, draft.parameters());
 		}
 		AdvicePage.posted(ROUTE, model);
@@ -108,7 +107,7 @@ class WizardController {
 	}
 
 	@GetMapping(DETAILS)
-	String details(@RequestParam MultiValueMap<String, String> query, Model model, HttpServletResponse response) {
+	String details(FormValues query, Model model, HttpServletResponse response) {
 		Draft draft = this.drafts.ofLink(query);
 		if (!draft.assumptions().wrong().isEmpty()) {
 			response.setStatus(HttpStatus.BAD_REQUEST.value());
@@ -119,15 +118,14 @@ class WizardController {
 
 	/** The details for typed hosts, which must stay out of links. */
 	@PostMapping(path = DETAILS, consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-	String detailsWithHosts(@RequestParam MultiValueMap<String, String> typed, Model model,
-			HttpServletResponse response) {
+	String detailsWithHosts(FormValues typed, Model model, HttpServletResponse response) {
 		remember(response);
 		AdvicePage.posted(DETAILS, model);
 		this.page.fill(Resume.at(DETAILS, this.drafts.ofForm(typed)), UnaryOperator.identity(), model);
 		return "advice-details";
 	}
 
-	private static boolean hasWrongSize(MultiValueMap<String, String> typed) {
+	private static boolean hasWrongSize(FormValues typed) {
 		return !GivenAnswers.sizeError(typed).isEmpty();
 	}
 

@@ -1,18 +1,17 @@
 package dev.pghaadvisor.web.input;
 
+import java.util.List;
 import java.util.Map;
 
-import dev.pghaadvisor.bundle.Sample;
-import dev.pghaadvisor.forecast.availability.Event;
-import dev.pghaadvisor.forecast.availability.TypedAssumptions;
-import dev.pghaadvisor.plan.ClusterPlan;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.util.LinkedMultiValueMap;
-import org.springframework.util.MultiValueMap;
+import dev.pghaadvisor.bundle.Sample;
+import dev.pghaadvisor.forecast.availability.Event;
+import dev.pghaadvisor.forecast.availability.TypedAssumptions;
+import dev.pghaadvisor.plan.ClusterPlan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +22,7 @@ class AssumptionFormTests {
 
 	@Test
 	void anEmptyLinkUsesTheDefaults() {
-		AssumptionForm form = AssumptionForm.of(PLAN, new LinkedMultiValueMap<>());
+		AssumptionForm form = AssumptionForm.of(PLAN, FormValues.EMPTY);
 		assertThat(form.typed()).isEqualTo(TypedAssumptions.NONE);
 		assertThat(form.carried()).isEmpty();
 		assertThat(form.canonical()).isTrue();
@@ -102,9 +101,7 @@ class AssumptionFormTests {
 
 	@Test
 	void aLinkWithADuplicateParameterIsNotCanonical() {
-		MultiValueMap<String, String> query = new LinkedMultiValueMap<>();
-		query.add("assume-crash", "3");
-		query.add("assume-crash", "4");
+		FormValues query = new FormValues(Map.of("assume-crash", List.of("3", "4")));
 		assertThat(AssumptionForm.of(PLAN, query).canonical()).isFalse();
 	}
 
@@ -124,7 +121,7 @@ class AssumptionFormTests {
 
 	@Test
 	void hidesTheFieldsButKeepsTheirValuesWithoutACluster() {
-		AssumptionForm form = AssumptionForm.of(null, query(Map.of("assume-crash", "7")));
+		AssumptionForm form = AssumptionForm.of(null, FormValues.of(Map.of("assume-crash", "7")));
 		assertThat(form.groups()).isEmpty();
 		assertThat(form.typed()).isEqualTo(TypedAssumptions.NONE);
 		assertThat(form.carried()).containsExactly(Map.entry("assume-crash", "7"));
@@ -132,19 +129,13 @@ class AssumptionFormTests {
 
 	@Test
 	void onlyKnownAssumptionsAreRemovedFromALink() {
-		MultiValueMap<String, String> rest = AssumptionForm
-			.without(query(Map.of("assume-crash", "7", "assume-colour", "blue", "rto", "30s")));
-		assertThat(rest).containsOnlyKeys("assume-colour", "rto");
+		FormValues rest = AssumptionForm
+			.without(FormValues.of(Map.of("assume-crash", "7", "assume-colour", "blue", "rto", "30s")));
+		assertThat(rest.byName()).containsOnlyKeys("assume-colour", "rto");
 	}
 
 	private static AssumptionForm of(Map<String, String> query) {
-		return AssumptionForm.of(PLAN, query(query));
-	}
-
-	private static MultiValueMap<String, String> query(Map<String, String> values) {
-		MultiValueMap<String, String> query = new LinkedMultiValueMap<>();
-		values.forEach(query::add);
-		return query;
+		return AssumptionForm.of(PLAN, FormValues.of(query));
 	}
 
 	private static ClusterPlan plan() {

@@ -1,11 +1,11 @@
 package dev.pghaadvisor.web.input;
 
-import dev.pghaadvisor.rules.RuleBook;
-import dev.pghaadvisor.support.Sentences;
+import java.util.Map;
+
 import org.junit.jupiter.api.Test;
 
-import org.springframework.util.LinkedMultiValueMap;
-import org.springframework.util.MultiValueMap;
+import dev.pghaadvisor.rules.RuleBook;
+import dev.pghaadvisor.support.Sentences;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,9 +14,7 @@ class GivenAnswersTests {
 
 	@Test
 	void acceptsAndNormalisesAHandTypedLink() {
-		MultiValueMap<String, String> query = new LinkedMultiValueMap<>();
-		query.add("hosts", "5");
-		query.add("rpo", "Zero");
+		FormValues query = FormValues.of(Map.of("hosts", "5", "rpo", "Zero"));
 		GivenAnswers given = GivenAnswers.of(RuleBook.bundled().questionnaire(), query);
 		assertThat(given.answers().given()).containsEntry("hosts", "five").containsEntry("rpo", "zero");
 		assertThat(Sentences.english(given.replaced())).isEmpty();

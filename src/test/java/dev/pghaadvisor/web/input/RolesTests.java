@@ -5,14 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-import dev.pghaadvisor.advice.Recommendations;
-import dev.pghaadvisor.bundle.AnswersFile;
-import dev.pghaadvisor.rules.Design;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.util.MultiValueMap;
+import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.bundle.AnswersFile;
+import dev.pghaadvisor.rules.Design;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,6 +45,23 @@ class RolesTests {
 	}
 
 	@Test
+	void removeTakesTheHostBesideItsButtonAlthoughAPasteReordersTheRows() {
+		Map<String, String> form = threeHosts().fields();
+		form.putAll(Map.of("hostList", "d 10.8.0.4\nc 10.8.0.3\nb 10.8.0.2\na 10.8.0.1", "editHosts", "hosts[0]"));
+		assertThat(this.drafts.ofForm(FormValues.of(form)).table().form().first().rows())
+			.extracting((row) -> row.value("name"))
+			.containsExactly("d", "c", "b");
+	}
+
+	@Test
+	void aWrittenFormIsReadAsTheSameForm() {
+		for (String answers : List.of(SIMPLE, FULL, "hosts=one", "sites=distant&second-site=three")) {
+			Map<String, String> written = answering(threeHosts(), answers).fields();
+			assertThat(this.drafts.ofForm(FormValues.of(written)).fields()).as(answers).isEqualTo(written);
+		}
+	}
+
+	@Test
 	void ownRolesStayUntilTheyAreReassigned() {
 		Draft own = answering(
 				typing(threeHosts(), "hostList", "a 10.8.0.1 postgres etcd\nb 10.8.0.2 postgres etcd\nc 10.8.0.3 etcd"),
@@ -66,7 +82,7 @@ class RolesTests {
 		Draft draft = threeHosts();
 		for (int step = 0; step < 60; step++) {
 			draft = answering(draft, answers.get(random.nextInt(answers.size())));
-			List<HostRow> rows = draft.table().sheet().first().rows();
+			List<HostRow> rows = draft.table().form().first().rows();
 			if (rows.stream().anyMatch(HostRow::isBlank)) {
 				assertThat(draft.unusedAddresses()).as("step " + step)
 					.doesNotContain("10.8.0.1", "10.8.0.2", "10.8.0.3");
@@ -78,8 +94,7 @@ class RolesTests {
 	private Draft threeHosts() {
 		Map<String, String> form = Map.of("hostRows", "yes", "criticality", "internal", "backups", "own", "vip",
 				"10.8.0.100");
-		return typing(this.drafts.ofForm(MultiValueMap.fromSingleValue(form)), "hostList",
-				"a 10.8.0.1\nb 10.8.0.2\nc 10.8.0.3");
+		return typing(this.drafts.ofForm(FormValues.of(form)), "hostList", "a 10.8.0.1\nb 10.8.0.2\nc 10.8.0.3");
 	}
 
 	private Draft answering(Draft draft, String answers) {
@@ -89,7 +104,7 @@ class RolesTests {
 	private Draft typing(Draft draft, String field, String value) {
 		Map<String, String> form = new HashMap<>(draft.fields());
 		form.put(field, value);
-		return this.drafts.ofForm(MultiValueMap.fromSingleValue(form));
+		return this.drafts.ofForm(FormValues.of(form));
 	}
 
 }

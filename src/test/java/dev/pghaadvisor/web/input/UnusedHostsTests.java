@@ -3,14 +3,13 @@ package dev.pghaadvisor.web.input;
 import java.util.HashMap;
 import java.util.Map;
 
-import dev.pghaadvisor.advice.Recommendations;
-import dev.pghaadvisor.bundle.AnswersFile;
-import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import org.springframework.util.MultiValueMap;
+import dev.pghaadvisor.advice.Recommendations;
+import dev.pghaadvisor.bundle.AnswersFile;
+import dev.pghaadvisor.text.Message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -83,7 +82,7 @@ class UnusedHostsTests {
 	private Draft answering(Map<String, String> fields, String answers) {
 		Map<String, String> form = new HashMap<>(fields);
 		form.put("instead", "/advice?" + answers);
-		return this.drafts.ofForm(MultiValueMap.fromSingleValue(form));
+		return this.drafts.ofForm(FormValues.of(form));
 	}
 
 }

@@ -3,6 +3,11 @@ package dev.pghaadvisor.web.reports;
 import java.time.Instant;
 import java.util.Map;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
+
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
@@ -13,12 +18,7 @@ import dev.pghaadvisor.store.Snapshot;
 import dev.pghaadvisor.store.StoredFiles;
 import dev.pghaadvisor.store.StoredReport;
 import dev.pghaadvisor.web.input.Drafts;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.json.JsonMapper;
-
-import org.springframework.util.MultiValueMap;
+import dev.pghaadvisor.web.input.FormValues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,7 +38,7 @@ class RevisionTests {
 				Map.of("size", size, "entry", entry));
 
 		Map<String, String> fields = revision(then, Map.of()).fields(true);
-		ClusterPlan now = this.drafts.ofForm(MultiValueMap.fromSingleValue(fields)).recommendation().plan();
+		ClusterPlan now = this.drafts.ofForm(FormValues.of(fields)).recommendation().plan();
 
 		assertThat(now.shape()).isEqualTo(then.plan().shape());
 		assertThat(now.advice().answers().options()).isEqualTo(then.advice().answers().options());

@@ -2,17 +2,17 @@ package dev.pghaadvisor.web.wizard;
 
 import java.nio.charset.StandardCharsets;
 
-import dev.pghaadvisor.support.Exhaustive;
-import dev.pghaadvisor.web.Forms;
-import dev.pghaadvisor.web.PagesTest;
-import dev.pghaadvisor.web.input.HostSheet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
+
+import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.web.Forms;
+import dev.pghaadvisor.web.PagesTest;
+import dev.pghaadvisor.web.input.PostedForm;
 
 import static dev.pghaadvisor.support.Sentences.said;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -92,7 +92,7 @@ class DatabaseSizeTests {
 		assertThat(this.mvc.get().uri("/advice").param("databaseSizeGb", "about 1,5 TB")).hasForwardedUrl("/advisor");
 		assertThat(this.mvc.post()
 			.uri("/advice")
-			.formField(HostSheet.ROWS, "3")
+			.formField(PostedForm.ROWS, "3")
 			.formField("databaseSizeGb", "huge")
 			.with(SecurityMockMvcRequestPostProcessors.csrf())).hasForwardedUrl("/advisor");
 	}

@@ -1,6 +1,7 @@
 // Adds Copy buttons. Without this script, you select and copy the text by hand. The
 // data-copy attribute selects the element to copy, and data-copy-file is the URL of a
-// file. If that file depends on a form, data-copy-form has the form's id.
+// file. If that file depends on a form, data-copy-form has the form's id, and data-refused
+// the label for a form that the server sends back.
 (() => {
   // The request is synchronous, because Safari only allows copying during the click itself.
   const load = ({ copyFile, copyForm }) => {
@@ -9,7 +10,7 @@
     request.open(form ? 'POST' : 'GET', copyFile, false);
     request.send(form && new URLSearchParams(new FormData(form)));
     if (request.status !== 200 || !request.getResponseHeader('Content-Type').startsWith('text/plain')) {
-      throw new Error(request.statusText);
+      throw Object.assign(new Error(request.statusText), { refused: [200, 400].includes(request.status) });
     }
     return request.responseText;
   };
@@ -43,7 +44,8 @@
     for (const place of document.querySelectorAll('[data-copy]:empty, [data-copy-file]:empty')) {
       const button = document.querySelector('#copy-button').content.firstElementChild.cloneNode(true);
       const [ready, done, failed] = button.children;
-      const show = (label) => [ready, done, failed].forEach((one) => { one.hidden = one !== label; });
+      const refusal = place.dataset.refused ? button.appendChild(Object.assign(failed.cloneNode(), { textContent: place.dataset.refused })) : failed;
+      const show = (label) => [...button.children].forEach((one) => { one.hidden = one !== label; });
       const reset = () => show(ready);
       button.addEventListener('click', async () => {
         // Screen readers should announce the result, but stay silent when a button is
@@ -51,8 +53,8 @@
         button.setAttribute('aria-live', 'polite');
         try {
           show(await write(read(place), button) ? done : failed);
-        } catch {
-          show(failed);
+        } catch (error) {
+          show(error.refused ? refusal : failed);
           place.dispatchEvent(new Event('uncopied', { bubbles: true }));
         }
         // On blur, the shorter label would move the next button away in the middle of its click.

@@ -3,8 +3,8 @@
   const ROW = /^(hosts|standby)(\[|Suggested|Later)/;
   const IN_ROW = /^(hosts|standby)-(\d+)-(.+)/;
   const form = document.querySelector('form.inventory');
-  // An empty field only gets an error after a refusal, and then keeps it until it is filled in.
-  const marked = () => [...form.querySelectorAll('.entries [aria-invalid]')].map(({ id }) => id);
+  // An empty field only gets an error after a refusal, and then keeps it until the user types in it.
+  const marked = () => [...form.querySelectorAll('.entries [aria-invalid]:not([data-edited])')].map(({ id }) => id);
   const data = (ids = marked()) => new URLSearchParams([...new FormData(form), ['marked', ids.join(' ')]]);
   const post = async (path, body) => {
     const answer = await fetch(path, { method: 'POST', body, headers: { Accept: 'text/html' } });
@@ -59,17 +59,33 @@
     page.querySelector('#errors-now').remove();
   };
 
-  // Replaces parts of the form, and leaves the reader where they were in the preview.
+  const lines = () => [...form.querySelectorAll('#file-text code')];
+  // A long file can have its first address far below the top.
+  const showChange = (before) => {
+    const text = form.querySelector('#file-text');
+    const changed = lines().filter(({ textContent }) => !before.has(textContent));
+    const offset = (line) => line.getBoundingClientRect().top - text.getBoundingClientRect().top;
+    const height = Math.min(text.clientHeight, form.querySelector('.take').getBoundingClientRect().top - text.getBoundingClientRect().top);
+    if (changed.length && !changed.some((line) => offset(line) >= 0 && offset(line) + line.offsetHeight <= height)) {
+      text.scrollTop += offset(changed.find((line) => line.querySelector('.typed')) ?? changed[0]) - height / 3;
+    }
+  };
+
+  // Replaces parts of the form, and leaves the reader where they were in the preview, unless its change is out of sight.
   const keepingPlace = (replace, twinOf = (id) => document.getElementById(id)) => {
     const [path, scrolled] = [form.querySelector('#file-preview h2').textContent, form.querySelector('#file-text').scrollTop];
     const { checked } = form.elements.reasons;
+    const before = new Set(lines().map(({ textContent }) => textContent));
+    const needs = form.querySelector('#needs')?.open;
     const active = document.activeElement;
     const { id, selectionStart, selectionEnd } = active;
     const wasInPreview = active.closest('#file-preview');
     replace();
     form.elements.reasons.checked = checked;
     if (form.querySelector('#file-preview h2').textContent === path) {
+      form.querySelector('#needs')?.toggleAttribute('open', Boolean(needs));
       form.querySelector('#file-text').scrollTop = scrolled;
+      showChange(before);
     }
     form.dispatchEvent(new Event('updated', { bubbles: true }));
     const twin = twinOf(id) ?? (wasInPreview && form.querySelector('#file-text'));
@@ -113,6 +129,7 @@
         [...page.body.children].forEach((part) => document.getElementById(part.id).replaceWith(part));
       });
       if (refused) {
+        form.querySelectorAll('[data-edited]').forEach((field) => delete field.dataset.edited);
         form.querySelector('#stand-ins')?.focus();
       }
     }, delay);
@@ -175,6 +192,7 @@
     if (target.id === 'reasons') {
       return;
     }
+    target.dataset.edited = '';
     const pasted = inputType === 'insertFromPaste' && ['hostList', 'standbyHosts'].includes(target.id);
     (pasted || target.matches('select, .roles input, [name=keptHost]') ? refresh : draw)();
     form.querySelector(`[data-shows="${target.id}"]`)?.replaceChildren(target.value);

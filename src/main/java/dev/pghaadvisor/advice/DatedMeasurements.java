@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import org.jspecify.annotations.Nullable;
-
 import dev.pghaadvisor.advice.intent.ImpliedAnswers;
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.advice.planner.PlanBuilder;
@@ -39,6 +37,7 @@ import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Decimal;
 import dev.pghaadvisor.text.Message;
+import org.jspecify.annotations.Nullable;
 
 /** Lab measurements, and whether each one matches the current generated files. */
 final class DatedMeasurements {

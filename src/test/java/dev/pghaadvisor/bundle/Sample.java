@@ -7,8 +7,6 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import org.springframework.util.function.SingletonSupplier;
-
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -16,6 +14,8 @@ import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.ClusterRequest;
+
+import org.springframework.util.function.SingletonSupplier;
 
 import static dev.pghaadvisor.advice.Recommendations.ADVISOR;
 

@@ -3,15 +3,14 @@ package dev.pghaadvisor.bundle;
 import java.util.List;
 import java.util.Map;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.request.Continuation;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -7,7 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import dev.pghaadvisor.support.Exhaustive;
+import dev.pghaadvisor.web.PagesTest;
+import dev.pghaadvisor.web.input.TypedInventory;
 import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.Yaml;
+
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -17,12 +23,6 @@ import org.springframework.security.test.web.servlet.request.SecurityMockMvcRequ
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.util.UriUtils;
-import org.yaml.snakeyaml.DumperOptions;
-import org.yaml.snakeyaml.Yaml;
-
-import dev.pghaadvisor.support.Exhaustive;
-import dev.pghaadvisor.web.PagesTest;
-import dev.pghaadvisor.web.input.TypedInventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -2,6 +2,7 @@ package dev.pghaadvisor.web;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
@@ -9,6 +10,7 @@ import com.microsoft.playwright.Route;
 import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
@@ -57,6 +59,50 @@ class HostsIT extends BrowserTest {
 		assertThat(page.locator("[aria-invalid]")).hasId("vip");
 		page.fill("#vip", "10.20.0.50");
 		assertThat(page.locator("#summary, .error, [aria-invalid], #stand-ins")).hasCount(0);
+	}
+
+	@Test
+	void anEmptiedFieldLosesItsErrorUntilCopyNeedsIt() {
+		Page page = withThreeHosts(desktop());
+		page.fill("#vip", "10.20.0.50");
+		page.fill("#hosts-1-address", "10.20.0.300");
+		page.click("#zip-full");
+		assertThat(page).hasTitle(Pattern.compile("^Error"));
+		page.waitForLoadState();
+		page.fill("#hosts-1-address", "");
+		assertThat(page.locator("#summary, .error")).hasCount(0);
+		assertThat(page).not().hasTitle(Pattern.compile("^Error"));
+		page.click("#copy-file button");
+		assertThat(page.locator("#copy-file span:visible")).hasText("Not copied yet");
+		assertThat(page.locator("#stand-ins a")).hasText("Host 2, address");
+		assertThat(page.locator("#hosts-1-address-error")).isVisible();
+	}
+
+	@Test
+	void thePreviewScrollsToTheChangedLine() {
+		Page page = open(desktop().setViewportSize(1440, 900));
+		page.navigate("/advice/hosts?criticality=internal&backups=own");
+		assertThat(page.locator("#needs button").first()).isHidden();
+		page.fill("#vip", "10.20.0.50");
+		for (int host = 0; host < 3; host++) {
+			page.fill("#hosts-" + host + "-address", "10.20.0." + (21 + host));
+		}
+		assertThat(page.locator("#file-text")).containsText("10.20.0.23");
+		page.locator("#file-text").evaluate("(text) => text.scrollTop = 0");
+		page.fill("#hosts-2-address", "10.20.0.33");
+		assertThat(page.locator("#file-text .typed:text('10.20.0.33')").first()).isInViewport();
+		picture(page, "hosts-changed-line");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1280, en", "360, de" })
+	void oneMainDownloadFollowsTheHostsAndTheFiles(int width, String language) {
+		Page page = withThreeHosts(dark(desktop().setViewportSize(width, 740).setLocale(language)));
+		assertThat(page.locator(".entries ~ #file-preview")).hasCount(1);
+		assertThat(page.locator(".beside ~ .take > button:not(.link)")).hasId("zip-configs");
+		assertThat(page.locator(".beside ~ .take > button.link")).hasId("zip-full");
+		assertThat(page.locator("#zip-configs")).isInViewport();
+		picture(page, "hosts-order-" + width);
 	}
 
 	@ParameterizedTest

@@ -16,11 +16,6 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-import org.springframework.test.web.servlet.assertj.MockMvcTester;
-import org.springframework.test.web.servlet.assertj.MvcTestResult;
-import org.springframework.util.ClassUtils;
-import tools.jackson.databind.json.JsonMapper;
-
 import dev.pghaadvisor.AdvisorApplication;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.lab.LabOption;
@@ -41,6 +36,11 @@ import dev.pghaadvisor.request.ClusterRequest;
 import dev.pghaadvisor.support.Command;
 import dev.pghaadvisor.support.Output;
 import dev.pghaadvisor.web.Forms;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.test.web.servlet.assertj.MvcTestResult;
+import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

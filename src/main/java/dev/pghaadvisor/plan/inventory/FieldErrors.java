@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
+import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.questionnaire.Typed;
@@ -42,7 +43,9 @@ final class FieldErrors {
 			return parse.apply(text);
 		}
 		catch (IllegalArgumentException ex) {
-			String corrected = (joint != null) ? Typed.corrected(text, joint, parse) : null;
+			// Cells that were pasted into one field make no name.
+			boolean cells = Typed.list(text).size() > 1 && Typed.list(text).stream().anyMatch(Ipv4Address::isOne);
+			String corrected = (joint != null && !cells) ? Typed.corrected(text, joint, parse) : null;
 			add(field, InvalidInputException.reasonOf(ex), (corrected != null) ? Message.plain(corrected) : valid);
 			return otherwise;
 		}

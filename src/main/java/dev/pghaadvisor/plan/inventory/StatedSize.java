@@ -3,10 +3,9 @@ package dev.pghaadvisor.plan.inventory;
 import java.util.Map;
 import java.util.Optional;
 
-import org.jspecify.annotations.Nullable;
-
 import dev.pghaadvisor.plan.settings.DatabaseSize;
 import dev.pghaadvisor.questionnaire.Answers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The database's size in GB. It is read before the rest of the inventory, because it also

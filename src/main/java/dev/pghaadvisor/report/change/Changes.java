@@ -152,6 +152,14 @@ public final class Changes {
 		if (one.what().equals(Built.DESIGN)) {
 			return Optional.of(Message.of("change.design." + one.now()));
 		}
+		List<Host> kept = Stream.of(change.now(), change.then())
+			.flatMap((plan) -> plan.hosts().stream())
+			.filter((host) -> one.what().equals("hosts " + host.name()))
+			.toList();
+		if (kept.size() == 2 && kept.getFirst().address().equals(kept.getLast().address())) {
+			return Optional.of(Message.of("change.host-roles", kept.getFirst().name().value(),
+					programs(kept.getFirst()), programs(kept.getLast())));
+		}
 		boolean added = one.then().equals("-");
 		return (added ? change.now() : change.then()).hosts()
 			.stream()
@@ -159,6 +167,13 @@ public final class Changes {
 			.findFirst()
 			.map((host) -> Message.of(added ? "change.add-host." + mainRole(host).id() : "change.remove-host",
 					host.name().value(), host.address().value()));
+	}
+
+	private static String programs(Host host) {
+		return Nodes.ASSIGNED.stream()
+			.filter(host::has)
+			.map((role) -> role.programs().getFirst())
+			.collect(Collectors.joining(" + "));
 	}
 
 	private static Role mainRole(Host host) {

@@ -1,6 +1,7 @@
 package dev.pghaadvisor.report.view;
 
 import java.util.List;
+import java.util.Map;
 
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
@@ -54,6 +55,14 @@ public record ClusterChange(Message headline, List<ChangedValue> inputs, List<Ch
 	public record ChangedValue(String name, String then, String now, Message effect, @Nullable FormWords words,
 			@Nullable Message sentence) {
 
+		/**
+		 * The keys of the units, by the names of the inventory's fields and Patroni's
+		 * settings.
+		 */
+		private static final Map<String, String> UNITS = Map.of(".*Gb", "change.unit.gb", ".*Mbit", "change.unit.mbit",
+				".*Days", "change.unit.days", ".*Seconds|ttl|loop_wait|(retry|primary_start|primary_stop)_timeout",
+				"change.unit.seconds", "maximum_lag_on_.*", "change.unit.bytes");
+
 		/** The form's label for an inventory field, or else an empty string. */
 		public Message label() {
 			if (this.words != null) {
@@ -70,6 +79,16 @@ public record ClusterChange(Message headline, List<ChangedValue> inputs, List<Ch
 		/** The host that the value belongs to, or else an empty string. */
 		public String host() {
 			return this.name.startsWith("hosts ") ? this.name.split(" ")[1] : "";
+		}
+
+		/** What follows a bare number, or else nothing. */
+		public Message unit() {
+			return UNITS.entrySet()
+				.stream()
+				.filter((unit) -> this.name.matches(unit.getKey()) && (this.then + this.now).matches("[0-9-]+"))
+				.map((unit) -> Message.of(unit.getValue()))
+				.findFirst()
+				.orElse(Message.NONE);
 		}
 
 		public String shown(String arrow) {

@@ -35,10 +35,10 @@ record Unsent(Map<String, String> values, List<String> declined) {
 	 */
 	static Unsent of(FormValues form, PendingChange shown) {
 		Map<String, String> filled = Map.of("postgresqlSettings", shown.ownSettings(), "edited", shown.wantedText());
-		Map<String, String> values = new HashMap<>(form.toMap());
-		values.keySet()
-			.removeIf((name) -> !CHOICES.contains(name)
-					&& Stream.of(Action.values()).noneMatch((action) -> action.texts().contains(name)));
+		Map<String, String> values = form
+			.only((name) -> CHOICES.contains(name)
+					|| Stream.of(Action.values()).anyMatch((action) -> action.texts().contains(name)))
+			.toMap();
 		values.replaceAll((name, value) -> Printable.seen(value).replace("\r\n", "\n"));
 		values.entrySet()
 			.removeIf((field) -> field.getValue().strip().equals(filled.getOrDefault(field.getKey(), "").strip()));

@@ -51,8 +51,8 @@ public class Downloads {
 		OutageBound reported = Objects.requireNonNull(recommendation.assessment()).outage();
 		ZipChoice script = new ZipChoice(BundleKind.CONFIGS.id(), small.gaps(),
 				ofScript.outage().words().equals(reported.words()) ? null : ofScript.outage());
-		return plan.advice().answers().is("criticality", "lab", "internal") ? List.of(script, whole)
-				: List.of(whole, script);
+		return plan.advice().answers().is("criticality", "lab", "internal") && small.gaps().isEmpty()
+				? List.of(script, whole) : List.of(whole, script);
 	}
 
 	/** The cluster as a zip builds it, or as the only zip does if there is no choice. */

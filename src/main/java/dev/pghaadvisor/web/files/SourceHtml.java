@@ -15,6 +15,7 @@ final class SourceHtml {
 
 	static String of(List<Lines.Row> rows, boolean numbered) {
 		StringBuilder html = new StringBuilder();
+		int first = 1;
 		for (Lines.Row row : rows) {
 			String kind = ((row.changed() ? "changed" : "") + (row.isOnlyReason() ? " only-reason" : "")).strip();
 			html.append("<div")
@@ -22,7 +23,10 @@ final class SourceHtml {
 				.append(ofClass(kind))
 				.append('>');
 			if (numbered) {
-				html.append("<a class=\"number\" href=\"#L" + row.number() + "\">" + row.number() + "</a>");
+				// A row includes the lines of its comment.
+				String lines = ((first < row.number()) ? first + "–" : "") + row.number();
+				html.append("<a class=\"number\" href=\"#L" + row.number() + "\">" + lines + "</a>");
+				first = row.number() + 1;
 			}
 			html.append("<code>").append(escaped(row.indent())).append(element("b", "", row.key()));
 			row.rest()

@@ -1,10 +1,14 @@
 package dev.pghaadvisor.web.hosts;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -34,6 +38,14 @@ final class LineReader {
 	private static final Pattern SEVERAL = Pattern
 		.compile("(?<host>wA|Aw|(?=.{9})(?:wAw|wwA|Aww))\\k<host>+|(?<title>w)?A{3,}");
 
+	/** A bullet such as "- db1 (10.0.0.1): takes the writes", unlike "- use 10.0.0.1". */
+	private static final Pattern BULLET = Pattern
+		.compile("([-*+\\u2022]|[0-9]{1,2}[.)]) +([\\w.-]*[0-9][\\w.-]* |[\\w.-]+(:| +\\()).*");
+
+	/** A shell variable such as DB1_HOST or DB1_IP. */
+	private static final Pattern OF_HOST = Pattern.compile(
+			"(?i)(?:export +)?(?<host>[a-z]\\w*?)_(?:(?:host)?_?name|host|ip|(?:ip_)?addr(?:ess)?)=(?<value>\\S+)");
+
 	private final Listing listing;
 
 	private final List<String> lines;
@@ -41,6 +53,9 @@ final class LineReader {
 	private final boolean ansible;
 
 	private final boolean hostsFile;
+
+	/** The values of each host's shell variables, by the start of their names. */
+	private final Map<String, List<String>> variablesByHost = new HashMap<>();
 
 	private String group = "";
 
@@ -55,13 +70,48 @@ final class LineReader {
 	}
 
 	void read() {
+		this.lines.forEach((line) -> hostVariable(withoutComment(line)).ifPresent(
+				(variable) -> this.variablesByHost.computeIfAbsent(variable.group("host"), (_) -> new ArrayList<>())
+					.add(PlainText.of(variable.group("value")))));
+		// CLUSTER_NAME has no address, and GATEWAY_IP neither a name nor a number.
+		this.variablesByHost.entrySet()
+			.removeIf((host) -> host.getValue().stream().noneMatch(Addresses::isAddress)
+					|| host.getValue().size() == 1 && !host.getKey().matches(".*[0-9]"));
 		for (int index = 0; index < this.lines.size(); index++) {
 			this.listing.noteComment(this.lines.get(index));
-			String line = Listing.COMMENT.matcher(this.lines.get(index)).replaceFirst("").strip();
+			String line = withoutComment(this.lines.get(index));
 			if (line.matches(".*[\\p{L}0-9].*") && !LOCAL.matcher(line).matches() && !read(line)) {
 				this.listing.skip(index, line);
 			}
 		}
+	}
+
+	private static String withoutComment(String line) {
+		return Listing.COMMENT.matcher(line).replaceFirst("").strip();
+	}
+
+	private Optional<Matcher> hostVariable(String line) {
+		return Optional.of(OF_HOST.matcher(line))
+			.filter((variable) -> !this.ansible && variable.matches()
+					&& !Word.in(line.split("=")[0]).contains(Word.VIP));
+	}
+
+	/**
+	 * Adds the host at the first of its variables. DB1_HOST and DB2_HOST form the group
+	 * "db".
+	 */
+	private void readVariable(String prefix, List<String> values) {
+		if (values.isEmpty()) {
+			return;
+		}
+		String name = prefix.toLowerCase(Locale.ROOT);
+		if (values.stream().noneMatch(Addresses::isName)) {
+			values.add(name);
+		}
+		values.sort(Comparator.comparing(Addresses::isAddress));
+		boolean statesRole = !values.contains(name) && !Purpose.ofName(name).words().isEmpty();
+		add(values, Map.of(), statesRole ? name.replaceFirst("_?[0-9]+$", "") : "");
+		values.clear();
 	}
 
 	/** Returns false if the text isn't an SSH configuration. */
@@ -124,6 +174,11 @@ final class LineReader {
 	}
 
 	private boolean readHosts(String line) {
+		String prefix = hostVariable(line).map((variable) -> variable.group("host")).orElse("");
+		if (this.variablesByHost.get(prefix) instanceof List<String> values) {
+			readVariable(prefix, values);
+			return true;
+		}
 		Map<String, String> variables = new LinkedHashMap<>();
 		// The first word is a name, as in db1=10.0.0.1, unless it is a known variable.
 		boolean records = line.matches("(?i)(name|host|hostname)=.*");
@@ -155,8 +210,10 @@ final class LineReader {
 			.count();
 		boolean prose = unknown > 3 && !line.matches(".*(  |\t).*")
 				|| words.size() > 1 && words.stream().noneMatch(Addresses::resemblesAddress);
-		if (!records && (words.isEmpty() || !this.ansible && prose)
-				|| words.size() > 2 && line.matches("(?i).*\\b(please|don't|not|use|is|bitte|nicht|ist) .*")) {
+		// The words after a listed host leave its roles open, so the form asks for them.
+		boolean listed = BULLET.matcher(line).matches() && shape.matches("wAw*");
+		boolean remark = words.size() > 2 && line.matches("(?i).*\\b(please|don't|not|use|is|bitte|nicht|ist) .*");
+		if (!listed && (remark || !records && (words.isEmpty() || !this.ansible && prose))) {
 			return false;
 		}
 		add(words, variables, this.group);

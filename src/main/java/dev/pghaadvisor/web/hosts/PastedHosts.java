@@ -52,7 +52,8 @@ public record PastedHosts(List<PastedHost> hosts, List<Message> skipped, Message
 		if (pasted.hosts.stream()
 			.allMatch((host) -> host.question().isEmpty() && "".equals(host.fields().get("address")))
 				&& listing.hosts().stream().allMatch((host) -> host.groups().isEmpty())) {
-			throw new InvalidInputException(Message.of("hosts.no-addresses"));
+			throw new InvalidInputException(
+					Message.of(Addresses.ANYWHERE.test(plain) ? "hosts.no-host-lines" : "hosts.no-addresses"));
 		}
 		if (pasted.hosts.stream().allMatch(PastedHost::isBackupHost)) {
 			throw new InvalidInputException(Message.of("hosts.all-unrelated"));

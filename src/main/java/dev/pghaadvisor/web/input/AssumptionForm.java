@@ -11,9 +11,6 @@ import java.util.function.DoubleConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import org.jspecify.annotations.Nullable;
-import org.springframework.context.i18n.LocaleContextHolder;
-
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.fit.FactsCode;
@@ -25,6 +22,9 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.text.Decimal;
 import dev.pghaadvisor.text.Message;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.i18n.LocaleContextHolder;
 
 /**
  * Form for the availability assumptions. Typed values are kept in the link, even if they

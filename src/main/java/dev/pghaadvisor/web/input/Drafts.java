@@ -7,8 +7,6 @@ import java.util.Optional;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import org.springframework.stereotype.Component;
-
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -20,6 +18,8 @@ import dev.pghaadvisor.plan.inventory.StatedSize;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.text.Message;
+
+import org.springframework.stereotype.Component;
 
 /** Reads a draft from a link or a form. */
 @Component

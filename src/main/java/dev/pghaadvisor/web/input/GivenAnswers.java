@@ -11,9 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import org.springframework.web.util.UriComponentsBuilder;
-import org.springframework.web.util.UriUtils;
-
 import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
@@ -28,6 +25,9 @@ import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.request.RequestVersion;
 import dev.pghaadvisor.text.InvalidInputException;
 import dev.pghaadvisor.text.Message;
+
+import org.springframework.web.util.UriComponentsBuilder;
+import org.springframework.web.util.UriUtils;
 
 /**
  * Answers from a query string. Links can be old or mistyped, so each invalid answer falls

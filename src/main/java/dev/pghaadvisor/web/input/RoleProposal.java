@@ -52,8 +52,11 @@ record RoleProposal(List<Set<Role>> byPosition, Shape usual, boolean existingEtc
 	}
 
 	private static void add(Role role, Stream<Set<Role>> hosts, List<Message> notes) {
-		hosts.toList().forEach((host) -> host.add(role));
-		notes.add(Message.of("hosts.role-added", role.programs().get(0)));
+		List<Set<Role>> chosen = hosts.toList();
+		chosen.forEach((host) -> host.add(role));
+		if (!chosen.isEmpty()) {
+			notes.add(Message.of("hosts.role-added", role.programs().getFirst()));
+		}
 	}
 
 	private static long count(List<Set<Role>> roles, Role role) {

@@ -301,7 +301,7 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested, List
 	}
 
 	/** What the host is for: pg, lb, witness, etcd or backup. */
-	public String kind(HostRow row) {
+	private String kind(HostRow row) {
 		if (row.roles().equals(Set.of(Role.ETCD))) {
 			return (this.rows.stream().filter((other) -> other.roles().equals(row.roles())).count() == 1) ? "witness"
 					: "etcd";

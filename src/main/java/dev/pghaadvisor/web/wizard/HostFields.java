@@ -8,8 +8,6 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
@@ -22,6 +20,7 @@ import dev.pghaadvisor.web.input.FormField;
 import dev.pghaadvisor.web.input.HostRow;
 import dev.pghaadvisor.web.input.PostedForm;
 import dev.pghaadvisor.web.input.SiteRows;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A machine's inputs.
@@ -70,12 +69,13 @@ record HostFields(String name, Message legend, String site, List<FormField> main
 	}
 
 	private static Message legend(SiteRows site, int index) {
-		HostRow row = site.rows().get(index);
-		if (row.roles().isEmpty() && !site.isSecond()) {
-			return Message.of("row.hosts.open", index + 1);
+		if (site.rows().get(index).isBackup()) {
+			return Message.of("row." + site.prefix() + ".backup", index + 1);
 		}
-		String kind = (site.members().size() == 1 && !row.isBackup()) ? "server" : site.kind(row);
-		return Message.of("row." + site.prefix() + "." + kind, index + 1);
+		if (site.members().size() == 1) {
+			return Message.of("row." + site.prefix() + ".server");
+		}
+		return Message.of(site.isSecond() ? "row.standby.pg" : "row.hosts.open", index + 1);
 	}
 
 	public List<FormField> fields() {

@@ -2,11 +2,6 @@ package dev.pghaadvisor.web.wizard;
 
 import java.util.function.UnaryOperator;
 
-import jakarta.servlet.http.HttpServletResponse;
-import org.springframework.http.HttpStatus;
-import org.springframework.stereotype.Component;
-import org.springframework.ui.Model;
-
 import dev.pghaadvisor.advice.SmallZip;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.web.files.Downloads;
@@ -14,6 +9,11 @@ import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.HostTable;
 import dev.pghaadvisor.web.input.Resume;
+import jakarta.servlet.http.HttpServletResponse;
+
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+import org.springframework.ui.Model;
 
 /**
  * The third step, which takes the hosts, previews the configs and offers the downloads.

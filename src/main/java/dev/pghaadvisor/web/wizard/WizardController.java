@@ -2,15 +2,6 @@ package dev.pghaadvisor.web.wizard;
 
 import java.util.function.UnaryOperator;
 
-import jakarta.servlet.http.HttpServletResponse;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
-import org.springframework.stereotype.Controller;
-import org.springframework.ui.Model;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PostMapping;
-
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.report.change.Consequence;
@@ -22,6 +13,15 @@ import dev.pghaadvisor.web.input.FormValues;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.HostTable;
 import dev.pghaadvisor.web.input.Resume;
+import jakarta.servlet.http.HttpServletResponse;
+
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
 
 /** The second step, which shows the recommendation and its details. */
 @Controller

@@ -8,8 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-import org.junit.jupiter.api.Test;
-
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.advice.intent.Intent;
 import dev.pghaadvisor.component.Components;
@@ -29,6 +27,7 @@ import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.rules.Preset;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Exhaustive;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

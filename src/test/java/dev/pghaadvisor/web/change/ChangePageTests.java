@@ -41,6 +41,7 @@ class ChangePageTests {
 			do=add-host&name=db4&address=192.0.2.14 | 200 | Add db4 to main
 			do=add-host&name=db4&address=192.0.2.314 | 400 | value="192.0.2.314"
 			do=add-host&name=db4&address=192.0.2.13 | 400 | already used in host 3 (address)
+			do=add-host&name=db4&address=192.0.2.100 | 400 | Host 4: Address
 			do=remove-host&host=pg3 | 400 | {change.successor-first}
 			do=settings&postgresqlSettings=work_mem = 9MB | 200 | Change work_mem in main
 			do=backups&backups=host&backupHostName=vault&backupHostAddress=192.0.2.41 | 200 | Add backups to main
@@ -146,6 +147,30 @@ class ChangePageTests {
 					"id=\"do-add-host\" open")
 			.containsOnlyOnce("name=\"running\"")
 			.doesNotContain("value=\"replication\" checked");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "download=yes", "create=yes" })
+	void nothingLeavesThePageWhileATypedChangeIsNotPreviewed(String button) {
+		String pending = "wanted=" + RUNNING.replace("design: simple", "design: full")
+				+ "&postgresqlSettings=work_mem = 64MB&";
+		assertThat(post(pending + button)).hasStatus(400)
+			.bodyText()
+			.containsSubsequence(said("change.unsent"), "href=\"#do-settings\"", "work_mem = 64MB");
+		assertThat(post(pending + "clear=yes")).hasStatusOk()
+			.bodyText()
+			.contains("Move main to the full design")
+			.doesNotContain(said("change.unsent"), "work_mem = 64MB");
+	}
+
+	@Test
+	void thePreviewHasWordsUnitsAndCommandsToCopy() {
+		assertThat(post("do=full")).bodyText()
+			.contains("pg1 will run PostgreSQL + etcd + HAProxy instead of PostgreSQL + etcd.", "data-copy=")
+			.doesNotContain("postgresql+etcd →");
+		assertThat(post("wanted=" + RUNNING.replace("design: simple", "design: simple, databaseMemoryGb: 64")))
+			.bodyText()
+			.contains("→ 64\u00a0GB");
 	}
 
 	@Test

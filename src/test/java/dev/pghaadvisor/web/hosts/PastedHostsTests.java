@@ -55,6 +55,8 @@ class PastedHostsTests {
 			"please don't use 10.0.0.14\nGateway: 10.0.0.254\npg-vip 10.0.0.9\na 10.0.0.1\nb 10.0.0.2\nc 10.0.0.3\ngrafana 10.0.0.50",
 			"Primary: a 10.0.0.1\nReplica: b (10.0.0.2)\nreplica c 10.0.0.3",
 			"Node 1: a 10.0.0.1\nNode 2: b 10.0.0.2\nServer 3 - c - 10.0.0.3",
+			"DB1_HOST=a\nDB1_IP=10.0.0.1\nDB2_HOST=b\nDB2_IP=10.0.0.2\nDB3_HOST=c\nDB3_IP=10.0.0.3",
+			"CLUSTER_IP=10.0.0.9\nexport NODE_1_IP=\"10.0.0.1\"\nNODE_2_IP=10.0.0.2\nNODE_3_ADDRESS=10.0.0.3\nNODE_1_NAME=a\nNODE_2_HOSTNAME=b\nNODE_3_NAME='c'",
 			"name=a ip=10.0.0.1\nname=b ip=10.0.0.2\nname=c ip=10.0.0.3", "a=10.0.0.1, b=10.0.0.2, c=10.0.0.3" })
 	void commonFormatsGiveTheSameHosts(String text) {
 		PastedHosts pasted = PastedHosts.read(text);
@@ -77,6 +79,8 @@ class PastedHostsTests {
 					Hostname,IP,Role~x,10.0.0.1,haproxy~y,10.0.0.2,"postgres, etcd" > y:postgresql+etcd x:haproxy
 					[pg:children]~eu~dcs~[eu]~x ip=10.0.0.1~[dcs]~y ip=10.0.0.2 > x:postgresql y:etcd
 					[db]~db01 ip=10.0.0.1~[etcd]~db[01:01]~[pgbackrest]~db01~b ip=10.0.0.2 > db01:postgresql+etcd b:pgbackrest
+					DB1_IP=10.0.0.1~LB1_IP=10.0.0.2 > db1:postgresql lb1:haproxy
+					DB1_HOST=anna~DB1_IP=10.0.0.1~LB1_HOST=bert~LB1_IP=10.0.0.2 > anna:postgresql bert:haproxy
 					lb1 10.0.0.1~Witness 10.0.0.2~vm1 10.0.0.3 > vm1:postgresql Witness:etcd lb1:haproxy
 					Load balancers:~x 10.0.0.1~Database:~y 10.0.0.2 > y:postgresql x:haproxy
 					x 10.0.0.1 haproxy~y 10.0.0.2 postgres+etcd > y:postgresql+etcd x:haproxy
@@ -125,6 +129,25 @@ class PastedHostsTests {
 		assertThat(pasted.hosts()).map(PastedHost::fields)
 			.containsExactly(Map.of("name", "a", "address", "10.0.0.1"), Map.of("name", "b", "address", "10.0.0.2"));
 		assertThat(pasted.isPlain()).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "- **%s** (%s): takes all the writes today", "* %s %s is the one in the cellar",
+			"1. %s: %s, which we bought last year" })
+	void aBulletWithANoteIsAHostWhoseRolesAreAsked(String line) {
+		assertThat(PastedHosts
+			.read(line.formatted("db1", "10.7.0.11") + "\n- don't use 10.7.0.14\n- use 10.7.0.15 instead")
+			.hosts()).singleElement().satisfies((host) -> {
+				assertThat(host.fields()).containsEntry("name", "db1").containsEntry("address", "10.7.0.11");
+				assertThat(host.isUnclear()).isTrue();
+			});
+	}
+
+	@Test
+	void aTextWithAddressesIsNeverSaidToHaveNone() {
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> PastedHosts.read("our old machine at 10.7.0.11 takes all the writes today"))
+			.withMessageContaining("The text has addresses");
 	}
 
 	@Test

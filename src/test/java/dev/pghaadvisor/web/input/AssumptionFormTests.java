@@ -3,15 +3,14 @@ package dev.pghaadvisor.web.input;
 import java.util.List;
 import java.util.Map;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import dev.pghaadvisor.bundle.Sample;
 import dev.pghaadvisor.forecast.availability.Event;
 import dev.pghaadvisor.forecast.availability.TypedAssumptions;
 import dev.pghaadvisor.plan.ClusterPlan;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

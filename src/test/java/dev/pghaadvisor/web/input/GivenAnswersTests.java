@@ -2,10 +2,9 @@ package dev.pghaadvisor.web.input;
 
 import java.util.Map;
 
-import org.junit.jupiter.api.Test;
-
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Sentences;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -3,13 +3,12 @@ package dev.pghaadvisor.web.input;
 import java.util.HashMap;
 import java.util.Map;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.bundle.AnswersFile;
 import dev.pghaadvisor.text.Message;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -3,11 +3,6 @@ package dev.pghaadvisor.web.reports;
 import java.time.Instant;
 import java.util.Map;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.json.JsonMapper;
-
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
@@ -19,6 +14,10 @@ import dev.pghaadvisor.store.StoredFiles;
 import dev.pghaadvisor.store.StoredReport;
 import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.FormValues;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -158,7 +158,7 @@ class HostTableTests {
 		for (String step : List.of("/advisor", "/advice", "/advice/hosts")) {
 			assertThat(post.get().uri(step)).bodyText()
 				.as(step)
-				.contains(step.endsWith("hosts") ? ">Database 4<" : "4 hosts", ">vm4<");
+				.contains(step.endsWith("hosts") ? ">Host 4<" : "4 hosts", ">vm4<");
 		}
 		MvcTestResult update = post.get()
 			.uri("/advisor")
@@ -189,8 +189,7 @@ class HostTableTests {
 		MvcTestResult page = paste("a 10.8.0.1\nb 10.8.0.2\nc 10.8.0.3\nd 10.8.0.4 Icinga", "backups", "host");
 		assertThat(page).hasStatus(400)
 			.bodyText()
-			.contains("“d Icinga” leaves open what this host runs", "Host 4")
-			.doesNotContain("Database 4");
+			.contains("“d Icinga” leaves open what this host runs", "Host 4</span> <small translate=\"no\">–<");
 		Map<String, String> rows = fields(page);
 		assertThat(rows).containsEntry("hosts[3].name", "d")
 			.containsEntry("hosts[2].roles", "postgresql, etcd")
@@ -290,6 +289,24 @@ class HostTableTests {
 		three.remove("showHosts");
 		undo.put("showHosts", "yes");
 		assertThat(fields(submit(undo))).isEqualTo(three);
+	}
+
+	@Test
+	void noRoleIsSaidToBeAddedIfNoHostGotIt() throws IOException {
+		assertThat(paste("etcd_nodes:\n  - 10.8.0.1\n  - 10.8.0.2\n  - 10.8.0.3", "showHosts", "yes", "criticality",
+				"revenue"))
+			.bodyText()
+			.contains("value=\"10.8.0.3\"", "No host runs PostgreSQL")
+			.doesNotContain("so that role was added");
+	}
+
+	@Test
+	void cellsInANameFieldGetNoSuggestedName() throws IOException {
+		Map<String, String> form = fields(paste("a 10.8.0.1\nb 10.8.0.2\nc 10.8.0.3", "showHosts", "yes"));
+		form.put("hosts[0].name", "db1\t10.1.0.11 db2\t10.1.0.12");
+		assertThat(submit(form)).bodyText()
+			.contains("id=\"hosts-0-name-error\"")
+			.doesNotContain("db1-10.1.0.11", "db1?10");
 	}
 
 	@Test

@@ -73,7 +73,7 @@ class HostsIT extends BrowserTest {
 		assertThat(page.locator("#summary, .error")).hasCount(0);
 		assertThat(page).not().hasTitle(Pattern.compile("^Error"));
 		page.click("#copy-file button");
-		assertThat(page.locator("#copy-file span:visible")).hasText("Not copied yet");
+		assertThat(page.locator("#copy-file span:visible")).hasText("Check the form");
 		assertThat(page.locator("#stand-ins a")).hasText("Host 2, address");
 		assertThat(page.locator("#hosts-1-address-error")).isVisible();
 	}

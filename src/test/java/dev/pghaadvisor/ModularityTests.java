@@ -14,11 +14,11 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import dev.brokenfixture.BrokenFixture;
-import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.intent.ParsedRequest;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
-import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.support.Exhaustive;
@@ -101,7 +101,7 @@ class ModularityTests {
 		ArchRuleDefinition.noClasses()
 			.should()
 			.dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage("..advice.earlier..", "dev.pghaadvisor.advice")
-				.or(JavaClass.Predicates.belongToAnyOf(Intent.class, InventoryRequest.class, StatedRoles.class)))
+				.or(JavaClass.Predicates.belongToAnyOf(ParsedRequest.class, InventoryRequest.class, StatedRoles.class)))
 			.check(layouts);
 		assertThat(layouts.stream()
 			.flatMap((type) -> type.getCodeUnits().stream())
@@ -130,7 +130,8 @@ class ModularityTests {
 				.getPackageName()
 				.matches("dev.pghaadvisor.forecast(?!.evidence).*")
 					&& access.getName().matches("<init>|of|on|assuming|usual|alone|deciding|statuses|aroundBalancer")
-					|| access.getTargetOwner().isEquivalentTo(Nodes.class) && access.getName().startsWith("survives")))
+					|| access.getTargetOwner().isEquivalentTo(Topology.class)
+							&& access.getName().startsWith("survives")))
 			.check(new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
 				.importPackages("dev.pghaadvisor.report"));
 	}

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import dev.pghaadvisor.advice.intent.ImpliedAnswers;
-import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.intent.ParsedRequest;
 import dev.pghaadvisor.advice.layout.Layout;
 import dev.pghaadvisor.advice.layout.LayoutNotices;
 import dev.pghaadvisor.advice.planner.PlanBuilder;
@@ -137,13 +137,13 @@ public final class Advisor {
 	 * is invalid
 	 */
 	public Evaluation evaluate(Map<String, String> answers, Map<String, ?> inventory) {
-		return evaluate(Intent.of(Answers.of(questionnaire(), answers), InventoryRequest.of(inventory)));
+		return evaluate(ParsedRequest.of(Answers.of(questionnaire(), answers), InventoryRequest.of(inventory)));
 	}
 
 	/** Every request arrives here, once it has been read. */
-	public Evaluation evaluate(Intent asked) {
+	public Evaluation evaluate(ParsedRequest asked) {
 		this.effort.evaluations().increment();
-		Intent intent = ImpliedAnswers.addTo(asked);
+		ParsedRequest intent = ImpliedAnswers.addTo(asked);
 		Optional<Layout> layout = new Planner(this.ruleBook, intent).layout();
 		if (layout.isEmpty()) {
 			return Evaluation.blocked(this.ruleBook.advise(intent.answers()));
@@ -158,10 +158,10 @@ public final class Advisor {
 
 	/** Like {@link #evaluate}, with an explanation that is calculated on demand. */
 	public Recommendation consult(Map<String, String> answers, Map<String, ?> inventory) {
-		return consult(Intent.of(Answers.of(questionnaire(), answers), InventoryRequest.of(inventory)));
+		return consult(ParsedRequest.of(Answers.of(questionnaire(), answers), InventoryRequest.of(inventory)));
 	}
 
-	public Recommendation consult(Intent asked) {
+	public Recommendation consult(ParsedRequest asked) {
 		return explain(evaluate(asked), asked.layout().cluster());
 	}
 
@@ -183,18 +183,18 @@ public final class Advisor {
 	/**
 	 * Returns the same cluster for a kind of download, with the verdicts and forecasts
 	 * that hold for its files.
-	 * @throws SmallZip.RefusedException if config files alone can't build the cluster
+	 * @throws ScriptZip.RefusedException if config files alone can't build the cluster
 	 */
 	public Recommendation withFiles(Recommendation recommendation, BundleKind files) {
 		ClusterPlan plan = recommendation.plan();
 		if (files != BundleKind.CONFIGS || plan == null || !plan.shape().platform().installed()) {
 			return recommendation;
 		}
-		SmallZip.refusal(plan).ifPresent((reason) -> {
-			throw new SmallZip.RefusedException(reason);
+		ScriptZip.refusal(plan).ifPresent((reason) -> {
+			throw new ScriptZip.RefusedException(reason);
 		});
 		Evaluation small = recommendation.evaluation()
-			.withCluster(this.ruleBook, recommendation.assess(SmallZip.plan(plan)));
+			.withCluster(this.ruleBook, recommendation.assess(ScriptZip.plan(plan)));
 		return new Recommendation(small, new Explanation(this.ruleBook, this.measurements, small,
 				recommendation.evaluation(), recommendation.explanation().asked(), this.effort));
 	}

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import dev.pghaadvisor.advice.intent.ImpliedAnswers;
-import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.intent.ParsedRequest;
 import dev.pghaadvisor.advice.planner.PlanBuilder;
 import dev.pghaadvisor.advice.planner.Planner;
 import dev.pghaadvisor.component.Components;
@@ -30,8 +30,8 @@ import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.rules.RuleBook;
@@ -79,15 +79,15 @@ final class DatedMeasurements {
 	/**
 	 * Plans a recording's answers on its hosts, which today's advice might not choose.
 	 */
-	static Optional<ClusterPlan> planRecording(RuleBook book, Map<String, String> answers, Nodes nodes) {
+	static Optional<ClusterPlan> planRecording(RuleBook book, Map<String, String> answers, Topology nodes) {
 		Answers recorded = Answers.recorded(book.questionnaire(), answers);
-		Intent asNew = ImpliedAnswers
-			.addTo(Intent.of(recorded, InventoryRequest.of(inLab(new AskedCluster.New(nodes.design())))));
+		ParsedRequest asNew = ImpliedAnswers
+			.addTo(ParsedRequest.of(recorded, InventoryRequest.of(inLab(new AskedCluster.New(nodes.design())))));
 		return new Planner(book, asNew).layout().map((today) -> {
 			if (today.nodes().equals(nodes)) {
 				return new PlanBuilder(asNew, today).plan();
 			}
-			Intent asBuilt = Intent.of(asNew.answers(),
+			ParsedRequest asBuilt = ParsedRequest.of(asNew.answers(),
 					InventoryRequest.of(new Built(nodes, today.shape().entry()).toMap()));
 			return new PlanBuilder(asBuilt, new Planner(book, asBuilt).layout().orElseThrow()).plan();
 		});

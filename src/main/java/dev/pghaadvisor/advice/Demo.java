@@ -19,12 +19,12 @@ import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.Standby;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -52,7 +52,7 @@ public record Demo(ClusterPlan real) {
 				Inventory.parse(shape, HARDWARE));
 	}
 
-	private Nodes nodes() {
+	private Topology nodes() {
 		Shape shape = this.real.shape();
 		if (shape.single()) {
 			return Footprint.SIMPLE_2W.nodes();

@@ -3,7 +3,7 @@ package dev.pghaadvisor.advice;
 import java.util.List;
 import java.util.Map;
 
-import dev.pghaadvisor.advice.layout.Trial;
+import dev.pghaadvisor.advice.layout.Candidate;
 import dev.pghaadvisor.text.Message;
 
 /**
@@ -13,7 +13,7 @@ import dev.pghaadvisor.text.Message;
  * @param reachable false if the user's own hosts keep those answers from opening it
  * @param costs what it gives up
  */
-public record DowntimeOption(Map<String, String> change, Trial cluster, boolean reachable, List<Message> costs) {
+public record DowntimeOption(Map<String, String> change, Candidate cluster, boolean reachable, List<Message> costs) {
 
 	public DowntimeOption {
 		change = Map.copyOf(change);

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.layout.Cause;
+import dev.pghaadvisor.advice.layout.DecisionReason;
 import dev.pghaadvisor.advice.layout.Subject;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.requirement.Requirement;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param causes the reasons that the planner recorded
  */
 public record Evaluation(Advice advice, @Nullable Assessment assessment, List<Finding> notices, List<Finding> risks,
-		List<Requirement> requirements, Map<Subject, Cause> causes) {
+		List<Requirement> requirements, Map<Subject, DecisionReason> causes) {
 
 	public Evaluation {
 		notices = List.copyOf(notices);
@@ -40,7 +40,8 @@ public record Evaluation(Advice advice, @Nullable Assessment assessment, List<Fi
 		return new Evaluation(advice, null, List.of(), advice.warnings(), List.of(), Map.of());
 	}
 
-	static Evaluation of(RuleBook book, Assessment cluster, List<Finding> notices, Map<Subject, Cause> causes) {
+	static Evaluation of(RuleBook book, Assessment cluster, List<Finding> notices,
+			Map<Subject, DecisionReason> causes) {
 		return new Evaluation(cluster.plan().advice(), cluster, notices,
 				PlanWarnings.of(book, cluster, Requirements.statuses(cluster)), Requirements.of(cluster), causes);
 	}

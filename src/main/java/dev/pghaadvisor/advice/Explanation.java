@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.layout.Trial;
+import dev.pghaadvisor.advice.layout.Candidate;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.requirement.Requirement;
 import dev.pghaadvisor.forecast.requirement.Shortfalls;
@@ -89,7 +89,8 @@ public final class Explanation {
 		Supplier<Settings> others = SingletonSupplier
 			.of(() -> book.settings(advice.answers(), cluster.shape().design().other()));
 		Assessment whole = Objects.requireNonNull(full.assessment());
-		TradeOffs alternatives = new TradeOffs(book, full, asked, new Trial(whole), new Trials(book, whole, effort));
+		TradeOffs alternatives = new TradeOffs(book, full, asked, new Candidate(whole),
+				new AlternativeClusters(book, whole, effort));
 		this.otherDesign = SingletonSupplier.of(() -> OtherDesign.of(cluster, others.get(), alternatives));
 		this.ownForecast = SingletonSupplier
 			.of(() -> Optional.of(measurements.designForecast(cluster, cluster.plan().balancer())));
@@ -199,7 +200,7 @@ public final class Explanation {
 
 	/** The smallest change that meets a requirement. */
 	public Optional<Remedy> remedy(Requirement requirement) {
-		if (this.smallZip && SmallZip.isGap(requirement, this.ofFullBundle)) {
+		if (this.smallZip && ScriptZip.isGap(requirement, this.ofFullBundle)) {
 			return Optional.of(new Remedy(Message.of("remedy.full-bundle"), Map.of(), List.of()));
 		}
 		return (this.remedies != null) ? this.remedies.of(requirement) : Optional.empty();
@@ -228,7 +229,7 @@ public final class Explanation {
 	 * The cluster that opens if the user changes these answers, and keeps their design or
 	 * their hosts. Empty if that gives no cluster.
 	 */
-	public Optional<Result> resultOf(Map<String, String> change) {
+	public Optional<OfferOutcome> resultOf(Map<String, String> change) {
 		if (this.tradeOffs != null) {
 			return this.tradeOffs.resultOf(change);
 		}
@@ -236,8 +237,8 @@ public final class Explanation {
 			return Optional.empty();
 		}
 		Map<String, String> answers = this.advice.answers().with(change).given();
-		return Trials.plan(this.book, Answers.of(this.book.questionnaire(), answers), this.asked.toMap())
-			.map((trial) -> new Result(trial.sketch(), trial.machines(), List.of()));
+		return AlternativeClusters.plan(this.book, Answers.of(this.book.questionnaire(), answers), this.asked.toMap())
+			.map((trial) -> new OfferOutcome(trial.sketch(), trial.machines(), List.of()));
 	}
 
 	AskedCluster asked() {

@@ -2,10 +2,10 @@ package dev.pghaadvisor.advice;
 
 import java.util.Optional;
 
-import dev.pghaadvisor.advice.layout.Cause;
-import dev.pghaadvisor.advice.layout.Sizes;
+import dev.pghaadvisor.advice.layout.AllowedLayouts;
+import dev.pghaadvisor.advice.layout.Candidate;
+import dev.pghaadvisor.advice.layout.DecisionReason;
 import dev.pghaadvisor.advice.layout.Subject;
-import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.outage.ClusterFacts;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -15,9 +15,9 @@ import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Settings;
 
@@ -33,17 +33,17 @@ final class OtherDesign {
 	 */
 	static Optional<Assessment> of(Assessment cluster, Settings others, TradeOffs tradeOffs) {
 		Shape own = cluster.shape();
-		Nodes ruled = others.value(Footprint.CHOICE).nodes();
+		Topology ruled = others.value(Footprint.CHOICE).nodes();
 		if (own.single() || ruled.single() || ruled.design() == own.design()) {
 			return Optional.empty();
 		}
-		boolean ownHosts = tradeOffs.now().decision(Subject.MACHINES).cause() instanceof Cause.ByRequest;
-		Optional<Trial> linked = ownHosts ? Optional.empty() : tradeOffs.inDesign(ruled.design());
+		boolean ownHosts = tradeOffs.now().decision(Subject.MACHINES).cause() instanceof DecisionReason.ByRequest;
+		Optional<Candidate> linked = ownHosts ? Optional.empty() : tradeOffs.inDesign(ruled.design());
 		if (linked.isPresent()) {
 			return linked.filter((trial) -> !trial.nodes().single()).map((trial) -> asLinked(cluster, trial.sketch()));
 		}
 		// Without a link to follow, only HAProxy is added or removed.
-		Nodes nodes = (own.design() == Design.FULL) ? own.nodes().withoutProxies()
+		Topology nodes = (own.design() == Design.FULL) ? own.nodes().withoutProxies()
 				: own.nodes().withProxies(ruled.dedicated(Role.HAPROXY));
 		ClientAccess entry = others.value(ClientAccess.CHOICE);
 		if (entry == ClientAccess.KEEPALIVED && nodes.dedicated(Role.HAPROXY) == 0
@@ -55,16 +55,17 @@ final class OtherDesign {
 
 	/** The link keeps the hosts that the user has entered. */
 	private static Assessment asLinked(Assessment cluster, ClusterPlan linked) {
-		Nodes nodes = linked.shape().nodes();
+		Topology nodes = linked.shape().nodes();
 		if (!cluster.plan().inventory().isExample()) {
-			nodes = Sizes.forHosts(linked.advice(), nodes.design(), nodes, cluster.plan().hosts().size()).orElse(nodes);
+			nodes = AllowedLayouts.forHosts(linked.advice(), nodes.design(), nodes, cluster.plan().hosts().size())
+				.orElse(nodes);
 		}
 		// With other hosts, the backups can move to a witness.
 		AddOns addOns = (nodes.equals(linked.shape().nodes()) ? linked.shape() : cluster.shape()).addOns();
 		return assess(cluster, nodes, linked.advice().settings(), linked.synchronous(), addOns);
 	}
 
-	private static Assessment assess(Assessment cluster, Nodes nodes, Settings settings, Synchronous mode,
+	private static Assessment assess(Assessment cluster, Topology nodes, Settings settings, Synchronous mode,
 			AddOns addOns) {
 		Shape own = cluster.shape();
 		Shape shape = new Shape(nodes, settings.value(ClientAccess.CHOICE), own.platform(), own.placement(), addOns);

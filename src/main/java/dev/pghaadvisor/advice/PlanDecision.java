@@ -3,7 +3,7 @@ package dev.pghaadvisor.advice;
 import java.util.Map;
 import java.util.Optional;
 
-import dev.pghaadvisor.advice.layout.Cause;
+import dev.pghaadvisor.advice.layout.DecisionReason;
 import dev.pghaadvisor.advice.layout.Subject;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
@@ -21,7 +21,7 @@ import dev.pghaadvisor.rules.Advice;
  *
  * @param choice the id of what was chosen, such as full-3 or strict
  */
-public record PlanDecision(Subject subject, String choice, Cause cause) {
+public record PlanDecision(Subject subject, String choice, DecisionReason cause) {
 
 	public PlanDecision {
 		if (choice.isBlank()) {
@@ -33,15 +33,16 @@ public record PlanDecision(Subject subject, String choice, Cause cause) {
 	 * @param recorded the causes of the planner's own decisions. The rules and the
 	 * answers record the others
 	 */
-	static PlanDecision of(Subject subject, ClusterPlan plan, Map<Subject, Cause> recorded) {
-		Cause cause = recorded.get(subject);
+	static PlanDecision of(Subject subject, ClusterPlan plan, Map<Subject, DecisionReason> recorded) {
+		DecisionReason cause = recorded.get(subject);
 		return new PlanDecision(subject, choice(subject, plan),
 				(cause != null) ? cause : cause(subject, plan.advice()));
 	}
 
-	private static Cause cause(Subject subject, Advice advice) {
+	private static DecisionReason cause(Subject subject, Advice advice) {
 		return switch (subject) {
-			case DESIGN -> (advice.design() == advice.ruled()) ? new Cause.BySuggestion() : new Cause.ByRequest();
+			case DESIGN -> (advice.design() == advice.ruled()) ? new DecisionReason.BySuggestion()
+					: new DecisionReason.ByRequest();
 			case MACHINES -> ruleFor(Footprint.CHOICE.id(), advice);
 			case REPLICATION -> advice.answers().is("replication", "by-need") ? ruleFor(Synchronous.MODE.id(), advice)
 					: answerTo("replication", advice.answers());
@@ -52,12 +53,12 @@ public record PlanDecision(Subject subject, String choice, Cause cause) {
 		};
 	}
 
-	private static Cause ruleFor(String setting, Advice advice) {
-		return new Cause.ByRule(advice.settings().reason(setting));
+	private static DecisionReason ruleFor(String setting, Advice advice) {
+		return new DecisionReason.ByRule(advice.settings().reason(setting));
 	}
 
-	private static Cause answerTo(String question, Answers answers) {
-		return answers.isAsked(question) ? new Cause.ByRequest() : new Cause.BySuggestion();
+	private static DecisionReason answerTo(String question, Answers answers) {
+		return answers.isAsked(question) ? new DecisionReason.ByRequest() : new DecisionReason.BySuggestion();
 	}
 
 	private static String choice(Subject subject, ClusterPlan plan) {

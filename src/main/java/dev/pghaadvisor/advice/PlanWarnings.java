@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.layout.Sizes;
+import dev.pghaadvisor.advice.layout.AllowedLayouts;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.requirement.Requirement.Status;
 import dev.pghaadvisor.forecast.requirement.Shortfalls;
@@ -17,8 +17,8 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Effect;
@@ -73,7 +73,7 @@ final class PlanWarnings {
 		Advice advice = plan.advice();
 		Map<String, String> facts = new HashMap<>();
 		if (plan.shape().single() || advice.given().isPresent()
-				|| advice.settings().reason(Footprint.CHOICE.id()).rule().equals(Sizes.RULE)) {
+				|| advice.settings().reason(Footprint.CHOICE.id()).rule().equals(AllowedLayouts.RULE)) {
 			facts.put(HostsAvailable.CHOICE.id(), hosts(plan).id());
 		}
 		if (OtherSite.of(plan).isEmpty() && advice.answers().is("sites", "two", "distant")
@@ -94,7 +94,7 @@ final class PlanWarnings {
 	}
 
 	private static HostsAvailable hosts(ClusterPlan plan) {
-		Nodes nodes = plan.shape().nodes();
+		Topology nodes = plan.shape().nodes();
 		if (nodes.single()) {
 			return OtherSite.of(plan).isPresent() ? HostsAvailable.TWO : HostsAvailable.ONE;
 		}

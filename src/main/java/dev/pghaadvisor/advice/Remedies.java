@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.layout.Trial;
+import dev.pghaadvisor.advice.layout.Candidate;
 import dev.pghaadvisor.forecast.requirement.Requirement;
 import dev.pghaadvisor.forecast.requirement.Requirements;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -22,8 +22,8 @@ import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.inventory.Built;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Option;
 import dev.pghaadvisor.questionnaire.Question;
@@ -89,12 +89,12 @@ final class Remedies {
 		if (withinReach && this.plan.advice().allows(other)) {
 			layouts.add(otherDesign);
 		}
-		Predicate<Trial> meets = (trial) -> trial.meets(question) && this.tradeOffs.compare(trial) < 0;
-		for (Predicate<Trial> good : List
+		Predicate<Candidate> meets = (trial) -> trial.meets(question) && this.tradeOffs.compare(trial) < 0;
+		for (Predicate<Candidate> good : List
 			.of(meets.and((trial) -> this.tradeOffs.current().missed().containsAll(trial.missed())), meets)) {
 
-			Optional<Trial> winner = lostAgainstOtherDesign() ? trial(Map.of(), AskedCluster.RECOMMENDED).filter(good)
-					: Optional.empty();
+			Optional<Candidate> winner = lostAgainstOtherDesign()
+					? trial(Map.of(), AskedCluster.RECOMMENDED).filter(good) : Optional.empty();
 			if (winner.isPresent()) {
 				// The recommended design comes before any other answer.
 				return Optional.of(remedy(question, Map.of(), winner.get(), own, false));
@@ -109,7 +109,7 @@ final class Remedies {
 		}
 		AskedCluster kept = own ? same : this.tradeOffs.newCluster();
 		for (Map<String, String> change : withinReach ? lastResorts(question) : List.<Map<String, String>>of()) {
-			Optional<Trial> trial = trial(change, kept).filter(meets.and(Trial::isSound));
+			Optional<Candidate> trial = trial(change, kept).filter(meets.and(Candidate::isSound));
 			if (trial.isPresent()) {
 				return Optional.of(remedy(question, change, trial.get(), own, false));
 			}
@@ -130,7 +130,7 @@ final class Remedies {
 	 */
 	private Remedy otherPlatform(String question) {
 		boolean open = !this.tradeOffs.hasOwnLayout() && this.book.questionnaire().offers(PlatformGap.WAY_OUT);
-		return (open ? trial(PlatformGap.WAY_OUT, this.tradeOffs.newCluster()) : Optional.<Trial>empty())
+		return (open ? trial(PlatformGap.WAY_OUT, this.tradeOffs.newCluster()) : Optional.<Candidate>empty())
 			.filter((trial) -> trial.meets(question))
 			.map((trial) -> new Remedy(Message.of("remedy.action"), PlatformGap.WAY_OUT, this.tradeOffs.of(trial)))
 			.orElse(new Remedy(Message.of("remedy.other-platform"), Map.of(), List.of()));
@@ -171,16 +171,16 @@ final class Remedies {
 	/**
 	 * The safe layouts in which one host has one more role, or that have one more host.
 	 */
-	private Map<Nodes, Message> oneRoleMore() {
-		Nodes nodes = this.plan.shape().nodes();
+	private Map<Topology, Message> oneRoleMore() {
+		Topology nodes = this.plan.shape().nodes();
 		List<Role> roles = nodes.single() ? List.of() : List.of(Role.HAPROXY, Role.POSTGRESQL);
-		Map<Nodes, Message> layouts = new LinkedHashMap<>();
+		Map<Topology, Message> layouts = new LinkedHashMap<>();
 		roles.forEach(
 				(role) -> nodes.roles().stream().distinct().filter((host) -> !host.contains(role)).forEach((host) -> {
 					int index = nodes.roles().indexOf(host);
 					List<Set<Role>> hosts = new ArrayList<>(nodes.roles());
 					hosts.set(index, EnumSet.of(role, host.toArray(Role[]::new)));
-					layouts.put(new Nodes(hosts),
+					layouts.put(new Topology(hosts),
 							Message.of("remedy.role", this.plan.hosts().get(index).name().value(), role.id()));
 				}));
 		roles.forEach((role) -> layouts.put(nodes.plus(1, role), Message.of("remedy.host", role.id())));
@@ -217,7 +217,7 @@ final class Remedies {
 
 	/** Pulls every lever, then releases each as far as possible, the dearest first. */
 	private Optional<Map<String, String>> smallest(Map<String, List<String>> levers, AskedCluster layout,
-			Predicate<Trial> good) {
+			Predicate<Candidate> good) {
 		Map<String, String> change = pulled(levers);
 		if (trial(change, layout).filter(good).isEmpty()) {
 			return Optional.empty();
@@ -234,19 +234,20 @@ final class Remedies {
 		for (Map.Entry<String, List<String>> lever : dearestFirst) {
 			Map<String, String> fewer = new HashMap<>(change);
 			if (fewer.size() > 1 && fewer.remove(lever.getKey()) != null
-					&& trial(fewer, layout).filter(good.and(Trial::isSound)).isPresent()) {
+					&& trial(fewer, layout).filter(good.and(Candidate::isSound)).isPresent()) {
 				change.remove(lever.getKey());
 			}
 		}
-		return trial(change, layout).filter(Trial::isSound).map((sound) -> change);
+		return trial(change, layout).filter(Candidate::isSound).map((sound) -> change);
 	}
 
-	private Optional<Trial> trial(Map<String, String> change, AskedCluster layout) {
+	private Optional<Candidate> trial(Map<String, String> change, AskedCluster layout) {
 		return this.tradeOffs.trials().of(change, layout);
 	}
 
-	private Remedy remedy(String question, Map<String, String> change, Trial trial, boolean own, boolean otherDesign) {
-		Nodes nodes = trial.nodes();
+	private Remedy remedy(String question, Map<String, String> change, Candidate trial, boolean own,
+			boolean otherDesign) {
+		Topology nodes = trial.nodes();
 		boolean answered = !change.isEmpty();
 		if (this.tradeOffs.onlyRaisesTheLimit(change, trial)) {
 			return new Remedy(Message.of("remedy.raise-limit"), Map.of(), List.of());
@@ -286,7 +287,7 @@ final class Remedies {
 	}
 
 	/** Names the strictest answer that this cluster meets. */
-	private Remedy lowered(String question, AskedCluster layout, Predicate<Trial> meets) {
+	private Remedy lowered(String question, AskedCluster layout, Predicate<Candidate> meets) {
 		Question asked = this.book.questionnaire().question(question);
 		List<Option> laxer = asked.options()
 			.stream()
@@ -295,7 +296,7 @@ final class Remedies {
 			.reversed();
 		return laxer.stream()
 			.flatMap((option) -> loosened(question, option.id()))
-			.filter((change) -> trial(change, layout).filter(meets.and(Trial::isSound)).isPresent())
+			.filter((change) -> trial(change, layout).filter(meets.and(Candidate::isSound)).isPresent())
 			.findFirst()
 			.map((change) -> new Remedy(elsewhere(question).then(Message.of("remedy.lower-target")), change,
 					this.tradeOffs.of(trial(change, layout).orElseThrow())))

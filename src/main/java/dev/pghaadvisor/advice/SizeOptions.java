@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.layout.Sizes;
+import dev.pghaadvisor.advice.layout.AllowedLayouts;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.outage.ClusterFacts;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -12,11 +12,11 @@ import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Settings;
 
@@ -34,11 +34,11 @@ final class SizeOptions {
 		Advice advice = plan.advice();
 		Shape chosen = plan.shape();
 		HostsAvailable limit = advice.answers().get(HostsAvailable.CHOICE);
-		Stream<Nodes> presets = Sizes.ALL.stream()
+		Stream<Topology> presets = AllowedLayouts.ALL.stream()
 			.filter((nodes) -> !chosen.single() && nodes.preset().filter(limit::allow).isPresent()
-					&& Sizes.suits(nodes, advice) && keepsWriting(nodes, plan));
+					&& AllowedLayouts.suits(nodes, advice) && keepsWriting(nodes, plan));
 		// Few presets survive two failures.
-		Stream<Nodes> more = Sizes.within(advice.answers(), chosen.design(), limit.most())
+		Stream<Topology> more = AllowedLayouts.within(advice.answers(), chosen.design(), limit.most())
 			.filter((nodes) -> advice.answers().is("host-failures", "two")
 					&& nodes.databases() == chosen.nodes().databases() && nodes.hosts() > chosen.nodes().hosts()
 					&& nodes.survivesTwo() && keepsWriting(nodes, plan));
@@ -52,7 +52,7 @@ final class SizeOptions {
 			.toList();
 	}
 
-	private static Assessment sizeOption(Nodes nodes, Assessment cluster, Settings settings) {
+	private static Assessment sizeOption(Topology nodes, Assessment cluster, Settings settings) {
 		if (nodes.equals(cluster.shape().nodes())) {
 			return cluster;
 		}
@@ -66,7 +66,7 @@ final class SizeOptions {
 	 * After the failures that the user named, a proxy must be left, and for strict mode
 	 * or quorum commit a standby.
 	 */
-	private static boolean keepsWriting(Nodes nodes, ClusterPlan plan) {
+	private static boolean keepsWriting(Topology nodes, ClusterPlan plan) {
 		int failed = (plan.advice().answers().get(HostFailures.CHOICE) == HostFailures.TWO) ? 2 : 1;
 		return nodes.dedicated(Role.HAPROXY) != failed
 				&& (!(plan.synchronous().strict() || plan.synchronous().quorum()) || nodes.databases() - failed > 1);

@@ -8,19 +8,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.layout.Cause;
-import dev.pghaadvisor.advice.layout.Standing;
+import dev.pghaadvisor.advice.layout.Candidate;
+import dev.pghaadvisor.advice.layout.CandidateRanking;
+import dev.pghaadvisor.advice.layout.DecisionReason;
 import dev.pghaadvisor.advice.layout.Subject;
-import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.forecast.outage.OutageBound;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.Finding;
@@ -30,7 +30,7 @@ import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.text.Message;
 
 /** Says what a suggested change gives up, by comparing the clusters before and after. */
-record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial current, Trials trials) {
+record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Candidate current, AlternativeClusters trials) {
 
 	/**
 	 * Returns false if the warning's fix leads to no cluster, keeps the warning, or makes
@@ -46,9 +46,9 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 			.isPresent();
 	}
 
-	Optional<Result> resultOf(Map<String, String> change) {
+	Optional<OfferOutcome> resultOf(Map<String, String> change) {
 		return this.trials.of(change, keptLayout())
-			.map((trial) -> new Result(trial.sketch(), trial.machines(), of(trial)));
+			.map((trial) -> new OfferOutcome(trial.sketch(), trial.machines(), of(trial)));
 	}
 
 	/**
@@ -59,7 +59,7 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 		boolean pair = plan().shape().hasExistingEtcd() && plan().inventory().isExample()
 				&& !this.now.hasLayoutNotice();
 		return this.asked.isRecorded()
-				|| this.now.decision(Subject.MACHINES).cause() instanceof Cause.ByRequest && !pair;
+				|| this.now.decision(Subject.MACHINES).cause() instanceof DecisionReason.ByRequest && !pair;
 	}
 
 	/** A new cluster, in the design that the user chose, if any. */
@@ -68,8 +68,9 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 	}
 
 	/** Negative if the trial's verdicts are better than this cluster's. */
-	int compare(Trial trial) {
-		return Arrays.compare(Standing.ofVerdicts(trial.statuses()), Standing.ofVerdicts(this.current.statuses()));
+	int compare(Candidate trial) {
+		return Arrays.compare(CandidateRanking.ofVerdicts(trial.statuses()),
+				CandidateRanking.ofVerdicts(this.current.statuses()));
 	}
 
 	/**
@@ -86,7 +87,7 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 	 * A witness adds warnings, but gives two servers a failover, or fits a cluster and
 	 * its backups into three machines.
 	 */
-	private boolean isWorthAWitness(Trial then) {
+	private boolean isWorthAWitness(Candidate then) {
 		boolean savesAMachine = plan().advice().answers().is("hosts", "three")
 				&& then.sketch().shape().backupsOnWitness() && then.machines() < this.current.machines();
 		boolean addsFailover = plan().hasStandbyServer() && then.nodes().hasWitness();
@@ -95,12 +96,12 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 
 	private boolean improves(Outcome then) {
 		int verdicts = compare(then.trial());
-		return verdicts < 0 || verdicts == 0 && Arrays.compare(Standing.ofRisks(this.book, then.warnings()),
-				Standing.ofRisks(this.book, this.now.risks())) < 0;
+		return verdicts < 0 || verdicts == 0 && Arrays.compare(CandidateRanking.ofRisks(this.book, then.warnings()),
+				CandidateRanking.ofRisks(this.book, this.now.risks())) < 0;
 	}
 
 	/** Returns whether a change of the host limit leaves the cluster as it is. */
-	boolean onlyRaisesTheLimit(Map<String, String> change, Trial trial) {
+	boolean onlyRaisesTheLimit(Map<String, String> change, Candidate trial) {
 		return change.keySet().equals(Set.of("hosts")) && trial.nodes().equals(this.current.nodes())
 				&& trial.machines() == this.current.machines()
 				&& trial.sketch().hasStandbyServer() == plan().hasStandbyServer()
@@ -113,7 +114,7 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 	 */
 	Optional<Remedy> separateLayers() {
 		Map<String, String> change = Map.of("layers", "separate");
-		Nodes nodes = this.current.nodes();
+		Topology nodes = this.current.nodes();
 		if (nodes.single() || plan().advice().given().isPresent() || !this.book.questionnaire().offers(change)
 				|| plan().advice().answers().get(HostsAvailable.CHOICE) != HostsAvailable.EIGHT) {
 			return Optional.empty();
@@ -147,7 +148,7 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 		}
 		for (HostsAvailable limit : List.of(HostsAvailable.THREE, HostsAvailable.FIVE)) {
 			Map<String, String> change = Map.of(HostsAvailable.CHOICE.id(), limit.id());
-			Optional<Trial> smaller = asGood(change, newCluster())
+			Optional<Candidate> smaller = asGood(change, newCluster())
 				.filter((trial) -> trial.nodes().design() == plan().shape().design()
 						&& trial.nodes().hosts() < plan().hosts().size() && !trial.isLessDurableThan(this.current));
 			if (smaller.isPresent()) {
@@ -173,7 +174,7 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 					change, of(trial)));
 	}
 
-	private Optional<Trial> asGood(Map<String, String> change, AskedCluster layout) {
+	private Optional<Candidate> asGood(Map<String, String> change, AskedCluster layout) {
 		if (!this.book.questionnaire().offers(change)) {
 			return Optional.empty();
 		}
@@ -181,7 +182,7 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 	}
 
 	/** The cluster behind the link to a design, or empty if the answers rule it out. */
-	Optional<Trial> inDesign(Design design) {
+	Optional<Candidate> inDesign(Design design) {
 		if (!plan().advice().allows(design)) {
 			return Optional.empty();
 		}
@@ -189,16 +190,16 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 			.filter((trial) -> trial.nodes().design() == design);
 	}
 
-	boolean isAsGood(Trial trial) {
+	boolean isAsGood(Candidate trial) {
 		return compare(trial) <= 0 && this.current.unmet().containsAll(trial.unmet());
 	}
 
 	/** The user asks for the design, so losing HAProxy isn't a cost. */
-	List<Message> ofOtherDesign(Trial trial) {
+	List<Message> ofOtherDesign(Candidate trial) {
 		return of(trial).stream().filter((cost) -> !cost.key().equals("trade.haproxy")).toList();
 	}
 
-	List<Message> of(Trial trial) {
+	List<Message> of(Candidate trial) {
 		return givenUp(outcome(trial));
 	}
 
@@ -206,7 +207,7 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 		return this.current.sketch();
 	}
 
-	private Outcome outcome(Trial trial) {
+	private Outcome outcome(Candidate trial) {
 		return new Outcome(trial, PlanWarnings.of(this.book, trial.assessment(), trial.statuses()));
 	}
 
@@ -228,11 +229,11 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 		return costs.stream().distinct().toList();
 	}
 
-	private static boolean isOnCall(Trial trial) {
+	private static boolean isOnCall(Candidate trial) {
 		return trial.sketch().advice().answers().is("team", "pager", "dba-on-call");
 	}
 
-	private List<Message> lostRequirements(Trial then) {
+	private List<Message> lostRequirements(Candidate then) {
 		// One server misses a requirement by far more than the cluster that just misses
 		// it.
 		boolean givesUpFailover = then.nodes().single() && !this.current.nodes().single();
@@ -271,7 +272,7 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 	}
 
 	/** What is lost if a layer moves from its own hosts to the database hosts. */
-	private List<Message> sharedLayers(Nodes after) {
+	private List<Message> sharedLayers(Topology after) {
 		return Stream.of(Role.ETCD, Role.HAPROXY)
 			.filter((role) -> this.current.nodes().has(role) && !this.current.nodes().roles().get(0).contains(role))
 			.filter((role) -> !after.single() && after.roles().get(0).contains(role))
@@ -279,11 +280,11 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 			.toList();
 	}
 
-	private Optional<Message> longerOutage(Trial then) {
+	private Optional<Message> longerOutage(Candidate then) {
 		OutageBound before = this.current.assessment().outage();
 		OutageBound after = then.assessment().outage();
 		boolean longer = !before.unbounded() && !after.unbounded()
-				&& after.seconds() > before.seconds() + Trial.SAME_OUTAGE_SECONDS;
+				&& after.seconds() > before.seconds() + Candidate.SAME_OUTAGE_SECONDS;
 		return longer ? Optional.of(Message.of("trade.outage", after.seconds(), before.seconds())) : Optional.empty();
 	}
 
@@ -314,7 +315,7 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Trial curren
 		return warning.rule().startsWith("commits-wait-without-") ? Message.of("trade.writes-stop") : warning.message();
 	}
 
-	private record Outcome(Trial trial, List<Finding> warnings) {
+	private record Outcome(Candidate trial, List<Finding> warnings) {
 
 		boolean warnsOfOneReplica() {
 			return this.warnings.stream().anyMatch((one) -> one.rule().startsWith("one-replica-"));

@@ -3,7 +3,7 @@ package dev.pghaadvisor.cli;
 import java.io.PrintWriter;
 import java.util.List;
 
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.report.GeneratorVersion;
 import dev.pghaadvisor.review.paste.UnreadableInputException;
 import dev.pghaadvisor.text.Release;
@@ -48,7 +48,7 @@ public final class Commands {
 				.setExecutionExceptionHandler((ex, command, parsed) -> {
 					Refusal refusal = switch (ex) {
 						case Refusal own -> own;
-						case SmallZip.RefusedException _ -> Refusal.notWritten(String.valueOf(ex.getMessage()));
+						case ScriptZip.RefusedException _ -> Refusal.notWritten(String.valueOf(ex.getMessage()));
 						case UnreadableInputException _ -> Refusal.badInput(String.valueOf(ex.getMessage()));
 						default -> throw ex;
 					};

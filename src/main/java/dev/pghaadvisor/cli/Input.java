@@ -16,7 +16,7 @@ import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.AnswersYaml;
 import dev.pghaadvisor.request.ClusterRequest;
-import dev.pghaadvisor.request.Continuation;
+import dev.pghaadvisor.request.RunningClusterChange;
 import dev.pghaadvisor.rules.Remedy;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +41,8 @@ record Input(Path file) {
 	Advised advise(Advisor advisor, @Nullable ClusterPlan running) {
 		AnswersYaml answers = read();
 		try {
-			return Advised.of(advisor,
-					(running != null) ? Continuation.of(answers.request(), advisor, running) : answers.request());
+			return Advised.of(advisor, (running != null) ? RunningClusterChange.of(answers.request(), advisor, running)
+					: answers.request());
 		}
 		catch (InvalidAnswersException ex) {
 			throw invalid(answers, "answers.", ex.errors());

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.bundle.AnswersFile;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.BundleFile;
@@ -80,7 +80,7 @@ final class OwnAnswers {
 			return alone != null && AnswersFile.values(alone).equals(AnswersFile.values(plan));
 		}
 		catch (IllegalArgumentException | InvalidAnswersException | InvalidInventoryException
-				| SmallZip.RefusedException ex) {
+				| ScriptZip.RefusedException ex) {
 			return false;
 		}
 	}

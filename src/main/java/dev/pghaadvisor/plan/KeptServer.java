@@ -10,10 +10,10 @@ import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.settings.ImportMethod;
 import dev.pghaadvisor.plan.shape.AddOns;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.text.Message;
 
@@ -104,7 +104,7 @@ public record KeptServer(ClusterPlan plan, Host host) {
 		List<Set<Role>> roles = new ArrayList<>(last.nodes().roles());
 		roles.set(this.plan.hosts().indexOf(this.host), Set.of(Role.ETCD));
 		// Reports and the loss of a site need the missing database host.
-		Shape shape = new Shape(new Nodes(roles), last.entry(), last.platform(), Placement.TOGETHER,
+		Shape shape = new Shape(new Topology(roles), last.entry(), last.platform(), Placement.TOGETHER,
 				new AddOns(last.addOns().pooler(), last.addOns().backups(), last.addOns().monitoring(), false));
 		return ClusterPlan.of(FailoverLimits.withFewerReplicas(this.plan, shape, Message.of("setting.interim")), shape,
 				this.plan.inventory(), this.plan.parts());

@@ -10,11 +10,11 @@ import dev.pghaadvisor.plan.inventory.HostEntry;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.Site;
 import dev.pghaadvisor.plan.network.Ports;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.plan.shape.StandbySize;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.rules.Settings;
 import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +81,7 @@ public record OtherSite(ClusterPlan own, Shape shape, Inventory inventory) {
 	}
 
 	/** This site's nodes if the first site had other ones. A mirrored site follows it. */
-	public Nodes beside(Nodes first) {
+	public Topology beside(Topology first) {
 		return this.shape.nodes().equals(this.own.shape().nodes()) ? first : this.shape.nodes();
 	}
 

@@ -16,12 +16,12 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.Standby;
 import dev.pghaadvisor.plan.shape.StandbySize;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.Choice;
 import dev.pghaadvisor.questionnaire.Values;
 
@@ -33,7 +33,7 @@ public final class PlanChoices {
 
 	/** Number of database hosts in {@link Shape#slots()}, for display only. */
 	public static final Choice.Ruled<Integer> DATABASE_HOSTS = new Choice.Ruled<>("database-hosts",
-			Values.numbers(1, Nodes.MOST_DATABASES));
+			Values.numbers(1, Topology.MOST_DATABASES));
 
 	/**
 	 * The number of database host failures that the cluster tolerates, up to two. The

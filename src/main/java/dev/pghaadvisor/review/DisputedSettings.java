@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.review.Answer.Question;
-import dev.pghaadvisor.review.Answer.Reply;
+import dev.pghaadvisor.review.QuestionVerdict.Question;
+import dev.pghaadvisor.review.QuestionVerdict.Reply;
 import dev.pghaadvisor.review.check.Quote;
 import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.Need;
@@ -20,7 +20,7 @@ import dev.pghaadvisor.review.config.Setup;
 record DisputedSettings(Setup setup) {
 
 	/** Withdraws a reassuring answer that rests on one member's value. */
-	Answer applyTo(Answer answer) {
+	QuestionVerdict applyTo(QuestionVerdict answer) {
 		List<Quote> lines = lines(answer.question());
 		return (answer.isGood() && !lines.isEmpty())
 				? answer.question().answer(Reply.UNKNOWN, "because.disputed", Need.SHOW_CONFIG.what()).quoting(lines)

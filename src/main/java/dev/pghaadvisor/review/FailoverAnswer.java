@@ -11,20 +11,20 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.forecast.outage.Scenario;
-import dev.pghaadvisor.review.Answer.Question;
-import dev.pghaadvisor.review.Answer.Reply;
+import dev.pghaadvisor.review.QuestionVerdict.Question;
+import dev.pghaadvisor.review.QuestionVerdict.Reply;
 import dev.pghaadvisor.review.check.ConfigChecks;
 import dev.pghaadvisor.review.check.Impact;
 import dev.pghaadvisor.review.check.Quote;
+import dev.pghaadvisor.review.config.ConfigTopic;
 import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
 import dev.pghaadvisor.review.config.Setup;
-import dev.pghaadvisor.review.config.Topic;
 import dev.pghaadvisor.review.config.VrrpInstance;
 import dev.pghaadvisor.review.path.Link;
 import dev.pghaadvisor.review.path.Link.State;
-import dev.pghaadvisor.review.path.Member;
+import dev.pghaadvisor.review.path.ReviewedMember;
 import dev.pghaadvisor.review.path.Wiring;
 import dev.pghaadvisor.text.Message;
 
@@ -39,10 +39,10 @@ import dev.pghaadvisor.text.Message;
  * An unknown line off the path, such as on HAProxy's statistics page, only counts if it
  * looks like a typo. pgBackRest's links count for the restore, not for the failover.
  */
-record FailoverAnswer(Assessment cluster) {
+record FailoverAnswer(ReviewedCluster cluster) {
 
 	/** What prevents a failover, or might, and the check that reports it. */
-	record Obstacle(String check, Answer answer) {
+	record Obstacle(String check, QuestionVerdict answer) {
 	}
 
 	/** Returns whether writes don't follow a new leader, even in a switchover. */
@@ -96,7 +96,7 @@ record FailoverAnswer(Assessment cluster) {
 		}
 		Link link = this.cluster.wiring().blame().cause(weakest());
 		Message title = this.cluster.verdict(link.check()).check().title();
-		Answer answer = link.why().equals("majority")
+		QuestionVerdict answer = link.why().equals("majority")
 				? answer(Reply.NO,
 						link.check().equals("etcd-too-few-members") ? "because.etcd-too-small"
 								: "because.dcs-with-leader",
@@ -119,7 +119,7 @@ record FailoverAnswer(Assessment cluster) {
 					.quoting(link.lines().stream().map(Quote::of).toList())));
 	}
 
-	Answer answer() {
+	QuestionVerdict answer() {
 		return obstacle().map(Obstacle::answer)
 			.or(this::unclear)
 			.or(() -> gap().map((need) -> answer(Reply.UNKNOWN, "because.missing", need)))
@@ -127,7 +127,7 @@ record FailoverAnswer(Assessment cluster) {
 	}
 
 	/** Quotes the line that leaves the answer open, if no further file would help. */
-	private Optional<Answer> unclear() {
+	private Optional<QuestionVerdict> unclear() {
 		Link link = weakest();
 		return link.need()
 			.map((need) -> need.given(this.cluster.setup()))
@@ -140,8 +140,8 @@ record FailoverAnswer(Assessment cluster) {
 	private Optional<Message> gap() {
 		Setup setup = this.cluster.setup();
 		Map<Need, Boolean> gaps = new LinkedHashMap<>();
-		gaps.put(Need.UNREAD, !Collections.disjoint(setup.companions().unread(),
-				Set.of(Topic.PATRONI, Topic.HAPROXY, Topic.KEEPALIVED, Topic.VIP_MANAGER, Topic.ETCD)));
+		gaps.put(Need.UNREAD, !Collections.disjoint(setup.companions().unread(), Set.of(ConfigTopic.PATRONI,
+				ConfigTopic.HAPROXY, ConfigTopic.KEEPALIVED, ConfigTopic.VIP_MANAGER, ConfigTopic.ETCD)));
 		gaps.put(Need.PATRONI, setup.patroni().isEmpty());
 		gaps.put(Need.SHOW_CONFIG, !setup.shared().whole());
 		gaps.put(Need.LIST, this.cluster.wiring().members().size() < 2);
@@ -158,9 +158,9 @@ record FailoverAnswer(Assessment cluster) {
 			.or(() -> Optional.of(Need.WRITE_PROXY.what()).filter((need) -> this.cluster.prediction().facts() == null));
 	}
 
-	private Answer promise() {
+	private QuestionVerdict promise() {
 		Setup setup = this.cluster.setup();
-		Layout layout = this.cluster.layout();
+		ReviewedLayout layout = this.cluster.layout();
 		Wiring wiring = this.cluster.wiring();
 		Forecast lost = this.cluster.prediction().of(Scenario.LEADER_POWEROFF).orElseThrow();
 		if (lost.unbounded()) {
@@ -169,9 +169,9 @@ record FailoverAnswer(Assessment cluster) {
 		List<String> alike = wiring.members()
 			.stream()
 			.filter((one) -> one.file() != one.own())
-			.map(Member::name)
+			.map(ReviewedMember::name)
 			.toList();
-		Answer yes = answer(Reply.YES,
+		QuestionVerdict yes = answer(Reply.YES,
 				setup.shared().isStandbyCluster() ? "because.standby"
 						: !setup.containers().isEmpty() ? "because.container" : "because.resumes",
 				Math.round(lost.expected()))
@@ -204,7 +204,7 @@ record FailoverAnswer(Assessment cluster) {
 				|| !Set.of("username", "password", "sslmode", "network").containsAll(login.map().keySet());
 	}
 
-	private static Answer answer(Reply reply, String reason, Object... arguments) {
+	private static QuestionVerdict answer(Reply reply, String reason, Object... arguments) {
 		return Question.FAILOVER.answer(reply, reason, arguments);
 	}
 

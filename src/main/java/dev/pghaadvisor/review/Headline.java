@@ -4,8 +4,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.review.Answer.Question;
-import dev.pghaadvisor.review.Answer.Reply;
+import dev.pghaadvisor.review.QuestionVerdict.Question;
+import dev.pghaadvisor.review.QuestionVerdict.Reply;
 import dev.pghaadvisor.text.Message;
 
 /** The answers that can open a review, worst first. The order is our judgement. */
@@ -57,7 +57,7 @@ enum Headline {
 		return Stream.of(values()).filter((one) -> cluster.answers().stream().anyMatch(one::matches)).toList();
 	}
 
-	private boolean matches(Answer answer) {
+	private boolean matches(QuestionVerdict answer) {
 		return answer.question() == this.question && answer.reply() == this.reply
 				&& answer.reason().key().endsWith(this.reason);
 	}

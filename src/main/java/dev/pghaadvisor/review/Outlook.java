@@ -20,12 +20,12 @@ import dev.pghaadvisor.text.Message;
  */
 public record Outlook(Message leaderFailure, Message dataLoss, Message switchover, Message quorumLoss) {
 
-	static Outlook of(Assessment cluster) {
+	static Outlook of(ReviewedCluster cluster) {
 		Outlook calculated = of(cluster.prediction(), cluster.found("sync-not-effective").isEmpty(),
 				cluster.waitsAtOnce());
 		FailoverAnswer failover = new FailoverAnswer(cluster);
 		Message stranded = Message.of("outlook.stranded");
-		boolean agreed = new DisputedSettings(cluster.setup()).lines(Answer.Question.COMMIT_LOSS).isEmpty();
+		boolean agreed = new DisputedSettings(cluster.setup()).lines(QuestionVerdict.Question.COMMIT_LOSS).isEmpty();
 		Message loss = agreed ? calculated.dataLoss : Message.of("outlook.unknown");
 		return new Outlook(failover.survivesHost() ? calculated.leaderFailure : stranded,
 				new SafetyAnswers(cluster).unboundedLoss().isPresent() ? Message.of("outlook.unbounded-loss") : loss,

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.check.Impact;
-import dev.pghaadvisor.review.config.Topic;
+import dev.pghaadvisor.review.config.ConfigTopic;
 import dev.pghaadvisor.review.path.Link;
 import dev.pghaadvisor.review.path.Link.Lane;
 import dev.pghaadvisor.review.path.Link.Program;
@@ -36,7 +36,7 @@ public record Picture(List<Path> paths, List<Host> hosts) {
 	public record Host(String name, List<Message> runs, State state, Message outcome) {
 	}
 
-	static Picture of(Assessment cluster) {
+	static Picture of(ReviewedCluster cluster) {
 		List<Path> paths = new ArrayList<>();
 		for (Lane lane : EnumSet.complementOf(EnumSet.of(Lane.READ))) {
 			List<Stop> stops = Stream.of(Program.values())
@@ -47,7 +47,7 @@ public record Picture(List<Path> paths, List<Host> hosts) {
 				paths.add(new Path(lane, stops));
 			}
 		}
-		Answer answer = new FailoverAnswer(cluster).answer();
+		QuestionVerdict answer = new FailoverAnswer(cluster).answer();
 		// Something else than a link can decide the answer, and then it does for all
 		// members.
 		State front = answer.isGood() ? State.SOUND : State.UNKNOWN;
@@ -66,7 +66,7 @@ public record Picture(List<Path> paths, List<Host> hosts) {
 				}).toList());
 	}
 
-	private static Optional<Stop> stop(Assessment cluster, Lane lane, Program program) {
+	private static Optional<Stop> stop(ReviewedCluster cluster, Lane lane, Program program) {
 		// Losing a host is no link, so the hosts show it.
 		List<Link> links = cluster.wiring()
 			.links()
@@ -88,11 +88,11 @@ public record Picture(List<Path> paths, List<Host> hosts) {
 	}
 
 	/** A program can also stop writes although its addresses are right. */
-	private static State ofFindings(Assessment cluster, Program program) {
-		Set<Topic> topics = switch (program) {
-			case VIP -> Set.of(Topic.KEEPALIVED, Topic.VIP_MANAGER);
-			case HAPROXY -> Set.of(Topic.HAPROXY);
-			case PGBOUNCER -> Set.of(Topic.PGBOUNCER);
+	private static State ofFindings(ReviewedCluster cluster, Program program) {
+		Set<ConfigTopic> topics = switch (program) {
+			case VIP -> Set.of(ConfigTopic.KEEPALIVED, ConfigTopic.VIP_MANAGER);
+			case HAPROXY -> Set.of(ConfigTopic.HAPROXY);
+			case PGBOUNCER -> Set.of(ConfigTopic.PGBOUNCER);
 			default -> Set.of();
 		};
 		return cluster.verdicts()
@@ -104,7 +104,7 @@ public record Picture(List<Path> paths, List<Host> hosts) {
 			.reduce(State.SOUND, Picture::worse);
 	}
 
-	private static Message title(Assessment cluster, Program program) {
+	private static Message title(ReviewedCluster cluster, Program program) {
 		return Message.of("picture.program." + program.id(), cluster.setup().otherDcs().orElse("etcd"));
 	}
 

@@ -19,11 +19,11 @@ import dev.pghaadvisor.plan.settings.KeepalivedTimers;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.review.config.ConfigTopic;
 import dev.pghaadvisor.review.config.Directive;
 import dev.pghaadvisor.review.config.Proxy;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Shared;
-import dev.pghaadvisor.review.config.Topic;
 import dev.pghaadvisor.review.config.VrrpInstance;
 import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.rules.Design;
@@ -40,7 +40,7 @@ public record Prediction(@Nullable ClusterFacts facts, long maximumLag, List<Bas
 	/** PostgreSQL's default wal_sender_timeout, in seconds. */
 	private static final int REPLICATION_TIMEOUT = 60;
 
-	static Prediction of(Setup setup, Layout layout) {
+	static Prediction of(Setup setup, ReviewedLayout layout) {
 		Shared shared = setup.shared();
 		PatroniTimers timers = shared.timers();
 		List<Basis> basis = new ArrayList<>();
@@ -60,12 +60,12 @@ public record Prediction(@Nullable ClusterFacts facts, long maximumLag, List<Bas
 					"inter %dms fall %d rise %d".formatted(haproxy.interMs(), haproxy.fall(), haproxy.rise()), line,
 					true));
 		}
-		else if (layout.proxied() || setup.companions().unread().contains(Topic.HAPROXY)
+		else if (layout.proxied() || setup.companions().unread().contains(ConfigTopic.HAPROXY)
 				|| (!setup.haproxy().isEmpty() && !layout.hasVip())) {
 			basis.add(Basis.of("HAProxy", "", Line.NONE, false));
 		}
-		if (!layout.hasVip()
-				&& !Collections.disjoint(setup.companions().unread(), Set.of(Topic.KEEPALIVED, Topic.VIP_MANAGER))) {
+		if (!layout.hasVip() && !Collections.disjoint(setup.companions().unread(),
+				Set.of(ConfigTopic.KEEPALIVED, ConfigTopic.VIP_MANAGER))) {
 			basis.add(Basis.of("VIP", "", Line.NONE, false));
 		}
 		KeepalivedTimers keepalived = layout.vip()

@@ -17,14 +17,14 @@ import dev.pghaadvisor.review.paste.Upload;
 import dev.pghaadvisor.text.Message;
 
 /** One pass over the files. */
-record Reading(SetupReader reader, List<Assessment> clusters, List<Verdict> verdicts) {
+record Reading(SetupReader reader, List<ReviewedCluster> clusters, List<Verdict> verdicts) {
 
 	static Reading of(List<Upload> files, Versions versions, List<DcsSetting> changed) {
 		SetupReader reader = new SetupReader(files);
 		Message unread = reader.unread().stream().reduce(Need.UNREAD.what(), Message::then);
-		List<Assessment> clusters = reader.setups(versions, changed)
+		List<ReviewedCluster> clusters = reader.setups(versions, changed)
 			.stream()
-			.map((setup) -> Assessment.of(setup, unread))
+			.map((setup) -> ReviewedCluster.of(setup, unread))
 			.toList();
 		List<String> causes = clusters.stream()
 			.flatMap((one) -> new FailoverAnswer(one).obstacle().stream())
@@ -41,7 +41,7 @@ record Reading(SetupReader reader, List<Assessment> clusters, List<Verdict> verd
 	}
 
 	/** The cluster that the forecast is for. */
-	Assessment first() {
+	ReviewedCluster first() {
 		return this.clusters.get(0);
 	}
 

@@ -56,7 +56,7 @@ public record Review(@Nullable Design design, List<Verdict> verdicts, List<Setup
 	/**
 	 * @param name the scope, or empty
 	 */
-	public record Cluster(String name, Message dcs, List<Answer> answers, Picture picture) {
+	public record Cluster(String name, Message dcs, List<QuestionVerdict> answers, Picture picture) {
 	}
 
 	/**
@@ -72,8 +72,8 @@ public record Review(@Nullable Design design, List<Verdict> verdicts, List<Setup
 			throw new UnreadableInputException(
 					reader.notes().isEmpty() ? List.of(Message.of("refusal.empty")) : reader.notes(), false);
 		}
-		Assessment first = reading.first();
-		Layout layout = first.layout();
+		ReviewedCluster first = reading.first();
+		ReviewedLayout layout = first.layout();
 		Map<String, String> answers = answers(first, advisor.questionnaire());
 		List<Verdict> verdicts = reading.verdicts()
 			.stream()
@@ -89,7 +89,7 @@ public record Review(@Nullable Design design, List<Verdict> verdicts, List<Setup
 				patch, first.existing(), first.unread());
 	}
 
-	private static List<Message> notes(Assessment cluster, Patch patch) {
+	private static List<Message> notes(ReviewedCluster cluster, Patch patch) {
 		Setup setup = cluster.setup();
 		boolean forecast = cluster.prediction().facts() != null;
 		List<Message> notes = new ArrayList<>();
@@ -118,7 +118,7 @@ public record Review(@Nullable Design design, List<Verdict> verdicts, List<Setup
 		return notes;
 	}
 
-	private static Map<String, String> answers(Assessment cluster, Questionnaire questionnaire) {
+	private static Map<String, String> answers(ReviewedCluster cluster, Questionnaire questionnaire) {
 		Setup setup = cluster.setup();
 		Map<String, String> answers = new TreeMap<>();
 		if (setup.shared().knows("synchronous_mode")) {
@@ -148,7 +148,7 @@ public record Review(@Nullable Design design, List<Verdict> verdicts, List<Setup
 	}
 
 	/** Compares with the same design, so that only the settings differ. */
-	private static @Nullable Outlook ours(Advisor advisor, Map<String, String> answers, Layout layout) {
+	private static @Nullable Outlook ours(Advisor advisor, Map<String, String> answers, ReviewedLayout layout) {
 		Map<String, String> built = Map.of("size", (layout.proxied() ? Footprint.FULL_3 : Footprint.SIMPLE_3).id());
 		ClusterPlan plan = advisor.evaluate(advisor.questionnaire().withoutOpenAnswers(answers), built).plan();
 		return (plan != null)

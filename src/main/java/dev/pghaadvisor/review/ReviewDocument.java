@@ -78,7 +78,7 @@ public record ReviewDocument(@Nullable String design, List<ReviewFinding> findin
 	public record ReviewAnswer(String question, String answer, String reason, List<String> conditions,
 			List<Quote> lines) {
 
-		static ReviewAnswer of(Answer answer) {
+		static ReviewAnswer of(QuestionVerdict answer) {
 			return new ReviewAnswer(answer.question().id(), answer.reply().id(), answer.reason().english(),
 					answer.conditions().stream().map(Message::english).toList(), answer.lines());
 		}

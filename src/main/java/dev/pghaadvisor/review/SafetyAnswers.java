@@ -2,8 +2,8 @@ package dev.pghaadvisor.review;
 
 import java.util.Optional;
 
-import dev.pghaadvisor.review.Answer.Question;
-import dev.pghaadvisor.review.Answer.Reply;
+import dev.pghaadvisor.review.QuestionVerdict.Question;
+import dev.pghaadvisor.review.QuestionVerdict.Reply;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Shared;
@@ -13,7 +13,7 @@ import dev.pghaadvisor.text.Message;
  * Answers the questions about commits, backups and access. A reassuring answer needs
  * evidence.
  */
-record SafetyAnswers(Assessment cluster) {
+record SafetyAnswers(ReviewedCluster cluster) {
 
 	/** A finding with which the replication mode no longer bounds the loss. */
 	Optional<Message> unboundedLoss() {
@@ -22,7 +22,7 @@ record SafetyAnswers(Assessment cluster) {
 				"etcd3-lock-bug");
 	}
 
-	Answer commitLoss() {
+	QuestionVerdict commitLoss() {
 		Question question = Question.COMMIT_LOSS;
 		Shared shared = this.cluster.setup().shared();
 		Optional<Message> finding = unboundedLoss()
@@ -46,7 +46,7 @@ record SafetyAnswers(Assessment cluster) {
 					.orElse(question.answer(Reply.NO, "because.strict").provided("provided.one-copy"));
 	}
 
-	Answer restore() {
+	QuestionVerdict restore() {
 		Question question = Question.RESTORE;
 		if (this.cluster.setup().shared().isStandbyCluster()) {
 			return question.answer(Reply.UNKNOWN, "because.source-backups");
@@ -60,7 +60,7 @@ record SafetyAnswers(Assessment cluster) {
 			.orElse(question.answer(Reply.YES, "because.backed-up").provided("provided.tested"));
 	}
 
-	Answer stranger() {
+	QuestionVerdict stranger() {
 		Question question = Question.STRANGER;
 		Setup setup = this.cluster.setup();
 		boolean open = this.cluster.verdict("hba-open-to-all").isFound();

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.report.view.ReportView;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -79,7 +79,7 @@ class ReportRow implements Persistable<String> {
 		this.pages = pages.zip();
 	}
 
-	void addZips(@Nullable Artifact artifact, @Nullable Artifact configs, SmallZip smallZip) {
+	void addZips(@Nullable Artifact artifact, @Nullable Artifact configs, ScriptZip smallZip) {
 		this.artifactSha256 = (artifact != null) ? artifact.getId() : null;
 		this.configsSha256 = (configs != null) ? configs.getId() : null;
 		this.smallZip = StoredSmallZip.write(smallZip);
@@ -118,7 +118,7 @@ class ReportRow implements Persistable<String> {
 		return new Lookup.Found(new StoredReport(this.token, this.created, this.rulesVersion, this.generatorVersion,
 				new Snapshot(JSON.readTree(this.snapshot)), strings(this.answers), inventory(this.inventory),
 				this.artifactSha256, this.configsSha256,
-				(this.smallZip != null) ? StoredSmallZip.read(this.smallZip) : SmallZip.NONE,
+				(this.smallZip != null) ? StoredSmallZip.read(this.smallZip) : ScriptZip.NONE,
 				strings(Objects.requireNonNullElse(this.entered, "{}")),
 				(this.pages != null) ? new StoredFiles(this.pages) : StoredFiles.NONE));
 	}

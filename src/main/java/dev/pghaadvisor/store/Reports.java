@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.bundle.Sha256;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.shape.BundleKind;
@@ -37,7 +37,7 @@ public class Reports {
 
 	private final SharedPages pages;
 
-	private final Turns turns = new Turns(Duration.ofMinutes(1));
+	private final WriteLimiter turns = new WriteLimiter(Duration.ofMinutes(1));
 
 	private final ReportRows rows;
 
@@ -111,7 +111,7 @@ public class Reports {
 		ReportView view = this.writer.view(shared, cover, change);
 		Artifact artifact = shared.hasBundle() ? artifact(shared, change) : null;
 		// A running cluster keeps its kind of files.
-		SmallZip smallZip = (change != null) ? SmallZip.NONE : SmallZip.of(shared);
+		ScriptZip smallZip = (change != null) ? ScriptZip.NONE : ScriptZip.of(shared);
 		ClusterPlan plan = shared.plan();
 		Artifact configs = (plan != null && !plan.shape().platform().installed()) ? artifact : smallZip.offered()
 				? artifact(this.writer.advisor().withFiles(shared, BundleKind.CONFIGS), null) : null;

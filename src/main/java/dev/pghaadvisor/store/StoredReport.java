@@ -3,7 +3,7 @@ package dev.pghaadvisor.store;
 import java.time.Instant;
 import java.util.Map;
 
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record StoredReport(String token, Instant created, String rulesVersion, String generatorVersion,
 		Snapshot snapshot, Map<String, String> answers, @Nullable Map<String, Object> inventory,
-		@Nullable String artifact, @Nullable String configs, SmallZip smallZip, Map<String, String> entered,
+		@Nullable String artifact, @Nullable String configs, ScriptZip smallZip, Map<String, String> entered,
 		StoredFiles pages) {
 
 	public boolean hasFiles() {

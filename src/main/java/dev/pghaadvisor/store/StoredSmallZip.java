@@ -2,7 +2,7 @@ package dev.pghaadvisor.store;
 
 import java.util.Map;
 
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.text.Message;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -18,7 +18,7 @@ final class StoredSmallZip {
 	private StoredSmallZip() {
 	}
 
-	static String write(SmallZip zip) {
+	static String write(ScriptZip zip) {
 		return JsonMapper.shared()
 			.writeValueAsString(Map.of("offered", zip.offered(), "gaps",
 					zip.gaps().stream().map(StoredSmallZip::json).toList(), "refusal", json(zip.refusal())));
@@ -32,9 +32,9 @@ final class StoredSmallZip {
 		return (value instanceof Number) ? value : Message.of("text", value).english();
 	}
 
-	static SmallZip read(String json) {
+	static ScriptZip read(String json) {
 		JsonNode zip = JsonMapper.shared().readTree(json);
-		return new SmallZip(zip.path("offered").asBoolean(),
+		return new ScriptZip(zip.path("offered").asBoolean(),
 				zip.path("gaps").valueStream().map(StoredSmallZip::message).toList(), message(zip.path("refusal")));
 	}
 

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.layout.Cause;
-import dev.pghaadvisor.advice.layout.Sizes;
+import dev.pghaadvisor.advice.layout.AllowedLayouts;
+import dev.pghaadvisor.advice.layout.DecisionReason;
 import dev.pghaadvisor.advice.layout.Subject;
 import dev.pghaadvisor.forecast.requirement.Requirement;
 import dev.pghaadvisor.forecast.requirement.Requirements;
@@ -17,9 +17,9 @@ import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.support.Exhaustive;
@@ -47,7 +47,7 @@ class RankingTests {
 		Evaluation simple = plan("network=aws&rto=45s", Map.of("design", "simple"));
 		assertThat(advised.plan().shape().size()).isEqualTo("full-3");
 		assertThat(unmet(advised)).isEmpty();
-		assertThat(advised.decision(Subject.DESIGN).cause()).isInstanceOfSatisfying(Cause.ByNeed.class,
+		assertThat(advised.decision(Subject.DESIGN).cause()).isInstanceOfSatisfying(DecisionReason.ByNeed.class,
 				(need) -> assertThat(need.question()).isEqualTo("rto"));
 		assertThat(unmet(simple)).containsExactly("rto");
 		assertThat(simple.notices().get(0).change().english()).contains(said("chosen.instead-of-full"));
@@ -114,7 +114,7 @@ class RankingTests {
 		seeded().map(Recommendation::evaluation)
 			.filter((advised) -> !advised.plan().shape().single())
 			.forEach(
-					(advised) -> Sizes.ALL.stream()
+					(advised) -> AllowedLayouts.ALL.stream()
 						.filter((nodes) -> isAllowed(nodes, advised))
 						.forEach((nodes) -> onSize(advised, nodes).filter((other) -> isPlainlyBetter(other, advised))
 							.ifPresent((other) -> wrong
@@ -127,7 +127,7 @@ class RankingTests {
 	 * A witness only replaces a database host if the user has no third one, or a site for
 	 * it.
 	 */
-	private static boolean isAllowed(Nodes nodes, Evaluation advised) {
+	private static boolean isAllowed(Topology nodes, Evaluation advised) {
 		Answers answers = advised.advice().answers();
 		Shape own = advised.plan().shape();
 		boolean hostsFit = answers.is("sites", "two-and-witness")
@@ -139,7 +139,7 @@ class RankingTests {
 				&& nodes.hosts() <= own.nodes().hosts();
 	}
 
-	private static Optional<Evaluation> onSize(Evaluation advised, Nodes nodes) {
+	private static Optional<Evaluation> onSize(Evaluation advised, Topology nodes) {
 		Map<String, Object> inventory = new HashMap<>(new Built(nodes, advised.plan().shape().entry()).toMap());
 		Optional.ofNullable(advised.plan().inventory().probes())
 			.ifPresent((probes) -> inventory.put("probeIntervalSeconds", probes.intervalSeconds()));

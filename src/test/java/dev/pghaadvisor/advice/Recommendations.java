@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.intent.ParsedRequest;
 import dev.pghaadvisor.forecast.evidence.Evidence;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.InventoryRequest;
-import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.ClusterRequest;
@@ -83,12 +83,12 @@ public final class Recommendations {
 
 	/** The advice that a recording's answers get, whatever the wizard suggests. */
 	public static Recommendation ofRecording(Advisor advisor, Evidence evidence) {
-		return advisor.consult(Intent.of(Answers.recorded(advisor.questionnaire(), evidence.options()),
+		return advisor.consult(ParsedRequest.of(Answers.recorded(advisor.questionnaire(), evidence.options()),
 				InventoryRequest.of(Map.of("interface", "eth0"))));
 	}
 
 	/** The plan for a recording's answers and roles. */
-	public static ClusterPlan recorded(Map<String, String> answers, Nodes nodes) {
+	public static ClusterPlan recorded(Map<String, String> answers, Topology nodes) {
 		return DatedMeasurements.planRecording(ADVISOR.ruleBook(), answers, nodes).orElseThrow();
 	}
 

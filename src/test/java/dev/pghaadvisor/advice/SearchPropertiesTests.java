@@ -13,9 +13,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.intent.ImpliedAnswers;
-import dev.pghaadvisor.advice.intent.Intent;
-import dev.pghaadvisor.advice.layout.Standing;
-import dev.pghaadvisor.advice.layout.Trial;
+import dev.pghaadvisor.advice.intent.ParsedRequest;
+import dev.pghaadvisor.advice.layout.Candidate;
+import dev.pghaadvisor.advice.layout.CandidateRanking;
 import dev.pghaadvisor.advice.planner.Planner;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.survival.DataLoss;
@@ -69,7 +69,7 @@ class SearchPropertiesTests {
 	}
 
 	/** The wish to keep writing has no verdict, but is a stated need too. */
-	private static boolean meetsMore(Trial other, Trial chosen, Map<String, String> asked) {
+	private static boolean meetsMore(Candidate other, Candidate chosen, Map<String, String> asked) {
 		boolean stops = "continue".equals(asked.get("without-standby")) && other.sketch().synchronous().strict()
 				&& !chosen.sketch().synchronous().strict();
 		List<String> unmet = withoutSeconds(chosen.unmet(), chosen, other);
@@ -81,7 +81,7 @@ class SearchPropertiesTests {
 	 * A less durable cluster is never chosen for seconds of outage, nor two servers for
 	 * their data loss.
 	 */
-	private static List<String> withoutSeconds(List<String> questions, Trial chosen, Trial other) {
+	private static List<String> withoutSeconds(List<String> questions, Candidate chosen, Candidate other) {
 		boolean offered = other.isLessDurableThan(chosen) && !chosen.assessment().outage().unbounded();
 		boolean unboundedLoss = other.nodes().single() && !chosen.nodes().single() && !chosen.meets("rpo");
 		return questions.stream()
@@ -90,7 +90,7 @@ class SearchPropertiesTests {
 	}
 
 	/** Strict mode on two hosts also misses the outage, for the same reason. */
-	private static boolean missesMore(Trial fewer, Trial more) {
+	private static boolean missesMore(Candidate fewer, Candidate more) {
 		boolean twice = !more.nodes().single() && more.missed().containsAll(List.of("hosts", "rto", "host-failures"));
 		return withoutSeconds(more.missed(), more, fewer).size()
 				- (twice ? 1 : 0) > withoutSeconds(fewer.missed(), more, fewer).size();
@@ -98,14 +98,15 @@ class SearchPropertiesTests {
 
 	@Test
 	void bothOrdersAgreeOnAStrictlyBetterCluster() {
-		List<Trial> trials = cases().limit(CASES / 2).flatMap((asked) -> trial(asked).stream()).toList();
+		List<Candidate> trials = cases().limit(CASES / 2).flatMap((asked) -> trial(asked).stream()).toList();
 		assertThat(trials.stream()
 			.flatMap((better) -> trials.stream()
 				.filter((worse) -> better.unmet().equals(better.missed().stream().sorted().toList())
 						&& worse.missed().containsAll(better.missed()) && worse.missed().size() > better.missed().size()
 						&& !better.isLessDurableThan(worse))
-				.map((worse) -> !Standing.isPreferred(worse, better) && Arrays
-					.compare(Standing.ofVerdicts(better.statuses()), Standing.ofVerdicts(worse.statuses())) < 0)))
+				.map((worse) -> !CandidateRanking.isPreferred(worse, better)
+						&& Arrays.compare(CandidateRanking.ofVerdicts(better.statuses()),
+								CandidateRanking.ofVerdicts(worse.statuses())) < 0)))
 			.containsOnly(true);
 	}
 
@@ -196,13 +197,13 @@ class SearchPropertiesTests {
 		return loss.rare() ? 0 : loss.seconds();
 	}
 
-	private static boolean isStrongerSomewhere(Trial one, Trial other) {
+	private static boolean isStrongerSomewhere(Candidate one, Candidate other) {
 		List<Boolean> own = guarantees(one);
 		List<Boolean> others = guarantees(other);
 		return IntStream.range(0, own.size()).anyMatch((index) -> own.get(index) && !others.get(index));
 	}
 
-	private static List<Boolean> guarantees(Trial trial) {
+	private static List<Boolean> guarantees(Candidate trial) {
 		ClusterPlan plan = trial.sketch();
 		Survival survival = trial.assessment().survival();
 		return List.of(plan.synchronous().on(), plan.synchronous().strict(), plan.shape().addOns().backedUp(),
@@ -236,8 +237,8 @@ class SearchPropertiesTests {
 			.filter((change) -> !change.isEmpty());
 	}
 
-	private void steps(Map<String, String> asked, String question, BiPredicate<Trial, Trial> isWrong) {
-		List<Trial> trials = each(asked, question).flatMap((one) -> trial(one).stream()).toList();
+	private void steps(Map<String, String> asked, String question, BiPredicate<Candidate, Candidate> isWrong) {
+		List<Candidate> trials = each(asked, question).flatMap((one) -> trial(one).stream()).toList();
 		IntStream.range(1, trials.size())
 			.filter((next) -> isWrong.test(trials.get(next - 1), trials.get(next)))
 			.forEach((next) -> this.wrong.add(trials.get(next - 1).missed() + " became " + trials.get(next).missed()
@@ -257,10 +258,11 @@ class SearchPropertiesTests {
 		});
 	}
 
-	private static Optional<Trial> trial(Map<String, String> answers) {
+	private static Optional<Candidate> trial(Map<String, String> answers) {
 		RuleBook book = ADVISOR.ruleBook();
 		return new Planner(book,
-				ImpliedAnswers.addTo(Intent.of(Answers.of(book.questionnaire(), answers), InventoryRequest.EMPTY)))
+				ImpliedAnswers
+					.addTo(ParsedRequest.of(Answers.of(book.questionnaire(), answers), InventoryRequest.EMPTY)))
 			.trial();
 	}
 

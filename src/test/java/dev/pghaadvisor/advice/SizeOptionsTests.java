@@ -9,7 +9,7 @@ import dev.pghaadvisor.bundle.Pairwise;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.evidence.Measurements;
 import dev.pghaadvisor.forecast.outage.Scenario;
-import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.rules.RuleBook;
 import org.junit.jupiter.api.Test;
 
@@ -76,7 +76,7 @@ class SizeOptionsTests {
 		assertThat(sizes(Map.of("hosts", "two", "host-failures", "two"))).isEmpty();
 	}
 
-	private static Nodes recommended(Recommendation recommendation) {
+	private static Topology recommended(Recommendation recommendation) {
 		return Objects.requireNonNull(recommendation.plan()).shape().nodes();
 	}
 

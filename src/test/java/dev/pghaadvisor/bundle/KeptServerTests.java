@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
@@ -128,7 +128,7 @@ class KeptServerTests {
 	void theSmallZipKeepsNoServer() {
 		assertThat(firstScreen(ADVISOR.withFiles(consult("", ""), BundleKind.CONFIGS)))
 			.startsWith(said("existing.all-new"));
-		assertThat(SmallZip.of(consult("", "pg1")).refusal().english()).contains(said("small-zip.kept-host"));
+		assertThat(ScriptZip.of(consult("", "pg1")).refusal().english()).contains(said("small-zip.kept-host"));
 	}
 
 	@ParameterizedTest

@@ -59,7 +59,7 @@ class PairwiseTests {
 		Set<String> parsed = new HashSet<>();
 		for (Sample sample : all) {
 			sample.plan().shape().preset().ifPresent(footprints::add);
-			SmallZipTests.compare(sample);
+			ScriptZipTests.compare(sample);
 			DemoTests.compare(new Demo(sample.plan()));
 			Bundle bundle = sample.bundle();
 			assertThat(Components.bundle(sample.plan(), Map.of()).zip()).as(sample.name()).isEqualTo(bundle.zip());

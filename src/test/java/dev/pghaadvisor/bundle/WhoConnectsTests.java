@@ -7,7 +7,7 @@ import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.request.ClusterRequest;
-import dev.pghaadvisor.request.Continuation;
+import dev.pghaadvisor.request.RunningClusterChange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,7 +54,7 @@ class WhoConnectsTests {
 	void repeatingARequestNeitherWidensNorNarrowsTheFirewall(String builtWith) {
 		ClusterPlan running = plan(builtWith + "&network=aws");
 		ClusterRequest own = new ClusterRequest(Map.of("network", "aws"), this.inventory, null);
-		ClusterRequest again = Continuation.of(own, ADVISOR, running);
+		ClusterRequest again = RunningClusterChange.of(own, ADVISOR, running);
 		assertThat(sources(ADVISOR.evaluate(again.answers(), again.inventory().fields()).plan(), 5432))
 			.isEqualTo(sources(running, 5432));
 	}

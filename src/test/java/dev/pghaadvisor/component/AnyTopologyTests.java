@@ -11,11 +11,11 @@ import dev.pghaadvisor.plan.Part;
 import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.RuleBook;
@@ -31,7 +31,7 @@ class AnyTopologyTests {
 
 	@Test
 	void fiveDatabasesWithAnExistingEtcdNeedNoPreset() {
-		ClusterPlan plan = plan(Nodes.of(5, Role.POSTGRESQL));
+		ClusterPlan plan = plan(Topology.of(5, Role.POSTGRESQL));
 		assertThat(plan.shape().preset()).isEmpty();
 		assertThat(plan.shape().size()).isEqualTo("simple-5db");
 		assertThat(plan.upwards()).extracting(Part::id).contains("patroni").doesNotContain("etcd");
@@ -41,9 +41,9 @@ class AnyTopologyTests {
 
 	@Test
 	void theEtcdMembersDecideWhetherFiveDatabasesSurviveTwoFailures() {
-		assertThat(bothLost(plan(Nodes.of(3, Role.POSTGRESQL, Role.ETCD).plus(2, Role.POSTGRESQL))).unbounded())
+		assertThat(bothLost(plan(Topology.of(3, Role.POSTGRESQL, Role.ETCD).plus(2, Role.POSTGRESQL))).unbounded())
 			.isTrue();
-		ClusterPlan five = plan(Nodes.of(5, Role.POSTGRESQL, Role.ETCD));
+		ClusterPlan five = plan(Topology.of(5, Role.POSTGRESQL, Role.ETCD));
 		assertThat(bothLost(five).unbounded()).isFalse();
 		assertThat(Components.forHosts(five)).extracting(BundleFile::path)
 			.contains("hosts/pg5/etc/patroni/config.yml", "hosts/pg5/etc/default/etcd");
@@ -57,7 +57,7 @@ class AnyTopologyTests {
 			.orElseThrow();
 	}
 
-	private static ClusterPlan plan(Nodes nodes) {
+	private static ClusterPlan plan(Topology nodes) {
 		Shape shape = new Shape(nodes, ClientAccess.KEEPALIVED, Platform.DEBIAN_13, Placement.TOGETHER, AddOns.NONE);
 		return ClusterPlan.of(ADVICE, shape, Inventory.example(shape), Components.all());
 	}

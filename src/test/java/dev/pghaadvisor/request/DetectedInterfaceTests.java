@@ -28,7 +28,7 @@ class DetectedInterfaceTests {
 	@ParameterizedTest
 	@CsvSource({ "eth0, ''", "ens18, auto", "auto, ''" })
 	void aRunningClusterKeepsItsInterface(String running, String typed) {
-		ClusterRequest changed = Continuation.of(request(typed), ADVISOR, plan(request(running)));
+		ClusterRequest changed = RunningClusterChange.of(request(typed), ADVISOR, plan(request(running)));
 		assertThat(plan(changed).record()).containsEntry("interface", running);
 	}
 

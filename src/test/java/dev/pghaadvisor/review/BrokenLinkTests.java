@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.Persona;
-import dev.pghaadvisor.review.Answer.Reply;
+import dev.pghaadvisor.review.QuestionVerdict.Reply;
 import dev.pghaadvisor.support.Exhaustive;
 import org.junit.jupiter.api.Test;
 
@@ -144,7 +144,7 @@ class BrokenLinkTests {
 		Map<Reply, Integer> replies = new TreeMap<>();
 		clusters.forEach((name, sound) -> {
 			for (int round = 0; round < 4; round++) {
-				Answer answer = Reviews.failover((round == 0) ? sound : renumbered(sound, random));
+				QuestionVerdict answer = Reviews.failover((round == 0) ? sound : renumbered(sound, random));
 				if (answer.reply() != Reply.YES) {
 					wrong.add(name + ": " + answer);
 				}
@@ -153,7 +153,8 @@ class BrokenLinkTests {
 				Map<String, String> broken = one.in(sound, random);
 				if (!broken.equals(sound) && !NO_LINK.matcher(name + one).matches()) {
 					tried.add(one);
-					Answer answer = Reviews.failover(random.nextBoolean() ? broken : renumbered(broken, random));
+					QuestionVerdict answer = Reviews
+						.failover(random.nextBoolean() ? broken : renumbered(broken, random));
 					replies.merge(answer.reply(), 1, Integer::sum);
 					if (answer.reply() == Reply.YES || (answer.reply() == Reply.NO && answer.lines().isEmpty())) {
 						wrong.add(name + ": " + one + ": " + answer.reply());

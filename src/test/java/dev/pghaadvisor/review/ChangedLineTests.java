@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.Persona;
-import dev.pghaadvisor.review.Answer.Reply;
+import dev.pghaadvisor.review.QuestionVerdict.Reply;
 import dev.pghaadvisor.review.check.Verdict;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Sweep;
@@ -70,7 +70,7 @@ class ChangedLineTests {
 			Map<String, String> files = madeIn(sound, spot);
 			List<String> lines = files.get(spot.path()).lines().toList();
 			Reading reading = Reviews.read(files);
-			Answer answer = reading.first().answers().get(0);
+			QuestionVerdict answer = reading.first().answers().get(0);
 			List<String> found = findings(reading);
 			int line = spot.line();
 			while (!this.blamed.matcher(lines.get(line - 1)).find()) {

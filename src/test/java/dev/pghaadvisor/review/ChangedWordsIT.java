@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.microsoft.playwright.Page;
-import dev.pghaadvisor.review.Answer.Reply;
+import dev.pghaadvisor.review.QuestionVerdict.Reply;
 import dev.pghaadvisor.support.Command;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.LocalPostgres;
@@ -72,7 +72,7 @@ class ChangedWordsIT extends BrowserTest {
 				String text = (round == 0) ? sound : changed(sound, random);
 				String refusal = (server != null) ? refusal(server, text) : refusal(name, text);
 				refusals += refusal.isEmpty() ? 0 : 1;
-				List<Answer> answers = new ArrayList<>();
+				List<QuestionVerdict> answers = new ArrayList<>();
 				for (String sent : List.of(text, masked(page, text),
 						Reviews.collected(Map.of(path, text), this.folder).get(path))) {
 					files.put(path, sent);
@@ -80,14 +80,14 @@ class ChangedWordsIT extends BrowserTest {
 				}
 				if (round == 0) {
 					assertThat(refusal).isEmpty();
-					assertThat(answers).allMatch(Answer::isGood);
+					assertThat(answers).allMatch(QuestionVerdict::isGood);
 				}
-				boolean yes = answers.stream().anyMatch(Answer::isGood);
+				boolean yes = answers.stream().anyMatch(QuestionVerdict::isGood);
 				boolean accused = answers.stream()
 					.anyMatch((one) -> one.isBad() && one.toString().contains("A program rejects"));
-				if ((refusal.isEmpty() ? accused : yes) || (yes && answers.stream().anyMatch(Answer::isBad))) {
+				if ((refusal.isEmpty() ? accused : yes) || (yes && answers.stream().anyMatch(QuestionVerdict::isBad))) {
 					wrong.add(text.lines().filter((line) -> !sound.contains(line + "\n")).toList() + " "
-							+ answers.stream().map(Answer::reply).toList() + " " + refusal);
+							+ answers.stream().map(QuestionVerdict::reply).toList() + " " + refusal);
 				}
 			}
 		}

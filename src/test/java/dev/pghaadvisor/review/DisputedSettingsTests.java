@@ -6,8 +6,8 @@ import java.util.TreeMap;
 
 import dev.pghaadvisor.component.cluster.patroni.StrictMode;
 import dev.pghaadvisor.forecast.requirement.ExistingCluster.Trait;
-import dev.pghaadvisor.review.Answer.Question;
-import dev.pghaadvisor.review.Answer.Reply;
+import dev.pghaadvisor.review.QuestionVerdict.Question;
+import dev.pghaadvisor.review.QuestionVerdict.Reply;
 import dev.pghaadvisor.review.check.Quote;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,7 +65,7 @@ class DisputedSettingsTests {
 			"COMMIT_LOSS, fsync: on, fsync: off", "COMMIT_LOSS, full_page_writes: on, full_page_writes: off",
 			"FAILOVER, repl 10.4.0.0/24, repl 127.0.0.1/32", "STRANGER, 10.4.0.0/16 scram-sha-256, 10.4.0.0/16 trust" })
 	void oneMembersValueIsEnoughToWithdrawAYes(Question question, String from, String to) {
-		assertThat(answer(files(1, from, from), question)).matches(Answer::isGood);
+		assertThat(answer(files(1, from, from), question)).matches(QuestionVerdict::isGood);
 		for (int member = 1; member <= 3; member++) {
 			assertThat(answer(files(member, from, to), question).isGood()).as("db" + member).isFalse();
 		}
@@ -74,7 +74,7 @@ class DisputedSettingsTests {
 	@ParameterizedTest
 	@CsvSource({ "archive_mode: on, archive_mode: off", "pgbackrest --stanza=orders archive-push %p, /bin/true" })
 	void aRestoreRestsOnEveryMembersArchiving(String from, String to) {
-		Answer yes = Question.RESTORE.answer(Reply.YES, "because.backed-up");
+		QuestionVerdict yes = Question.RESTORE.answer(Reply.YES, "because.backed-up");
 		assertThat(new DisputedSettings(cluster(files(3, from, from)).setup()).applyTo(yes)).isEqualTo(yes);
 		assertThat(new DisputedSettings(cluster(files(3, from, to)).setup()).applyTo(yes).reply())
 			.isEqualTo(Reply.UNKNOWN);
@@ -113,11 +113,11 @@ class DisputedSettingsTests {
 		return files;
 	}
 
-	private static Assessment cluster(Map<String, String> files) {
+	private static ReviewedCluster cluster(Map<String, String> files) {
 		return Reviews.read(files).first();
 	}
 
-	private static Answer answer(Map<String, String> files, Question question) {
+	private static QuestionVerdict answer(Map<String, String> files, Question question) {
 		return cluster(files).answers().get(question.ordinal());
 	}
 

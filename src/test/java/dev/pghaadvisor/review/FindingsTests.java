@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.review.Answer.Reply;
+import dev.pghaadvisor.review.QuestionVerdict.Reply;
 import dev.pghaadvisor.review.check.Quote;
 import dev.pghaadvisor.review.check.Severity;
 import dev.pghaadvisor.review.check.Verdict;
@@ -116,7 +116,7 @@ class FindingsTests {
 		assertThat(Reviews.of(PATRONI + "```\napt-get install x\n".repeat(50)).skipped()).hasSize(3);
 	}
 
-	private static Answer failover(Review review) {
+	private static QuestionVerdict failover(Review review) {
 		return review.clusters().get(0).answers().get(0);
 	}
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import dev.pghaadvisor.review.Answer.Reply;
+import dev.pghaadvisor.review.QuestionVerdict.Reply;
 import dev.pghaadvisor.review.ReviewDocument.ReviewFinding;
 import dev.pghaadvisor.review.paste.Upload;
 import org.junit.jupiter.api.Test;
@@ -151,7 +151,7 @@ class FoundCausesTests {
 		return files.entrySet().stream().map((file) -> new Upload(file.getKey(), file.getValue())).toList();
 	}
 
-	private static Answer failover(Review review) {
+	private static QuestionVerdict failover(Review review) {
 		return review.clusters().getFirst().answers().getFirst();
 	}
 

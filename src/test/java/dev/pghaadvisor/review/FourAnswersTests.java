@@ -2,7 +2,7 @@ package dev.pghaadvisor.review;
 
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.review.Answer.Reply;
+import dev.pghaadvisor.review.QuestionVerdict.Reply;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -62,7 +62,7 @@ class FourAnswersTests {
 	@MethodSource("failovers")
 	void onlyPromisesAFailoverThatCanHappen(String reason, Reply reply, String paste) {
 		Review review = Reviews.of(paste);
-		Answer answer = review.clusters().get(0).answers().get(0);
+		QuestionVerdict answer = review.clusters().get(0).answers().get(0);
 		assertThat(answer.toString()).contains(reason);
 		assertThat(answer.reply()).isEqualTo(reply);
 		assertThat(review.isStranded()).isEqualTo(reply == Reply.NO);

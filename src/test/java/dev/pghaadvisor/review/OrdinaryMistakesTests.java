@@ -3,7 +3,7 @@ package dev.pghaadvisor.review;
 import java.util.List;
 import java.util.Map;
 
-import dev.pghaadvisor.review.Answer.Reply;
+import dev.pghaadvisor.review.QuestionVerdict.Reply;
 import dev.pghaadvisor.review.paste.UnreadableInputException;
 import dev.pghaadvisor.review.paste.Upload;
 import org.junit.jupiter.api.Test;
@@ -133,7 +133,7 @@ class OrdinaryMistakesTests {
 				Map.of("patroni", "4.0.7"));
 	}
 
-	private static Answer failover(Review review) {
+	private static QuestionVerdict failover(Review review) {
 		return review.clusters().get(0).answers().get(0);
 	}
 

@@ -122,7 +122,7 @@ class OtherFilesTests {
 		review = Reviews.of(PATRONI + HAPROXY
 				+ (PATRONI + HAPROXY.replace("primary", "health")).replace("orders", "crm").replace("10.4.", "10.5."));
 		assertThat(review.clusters()).extracting((one) -> one.answers().get(0).reply())
-			.containsExactly(Answer.Reply.YES, Answer.Reply.NO);
+			.containsExactly(QuestionVerdict.Reply.YES, QuestionVerdict.Reply.NO);
 		assertThat(review.patch().all().commands()).hasSize(2)
 			.last()
 			.asString()

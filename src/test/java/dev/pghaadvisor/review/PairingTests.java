@@ -3,7 +3,7 @@ package dev.pghaadvisor.review;
 import java.util.Map;
 import java.util.TreeMap;
 
-import dev.pghaadvisor.review.Answer.Reply;
+import dev.pghaadvisor.review.QuestionVerdict.Reply;
 import dev.pghaadvisor.review.paste.Upload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

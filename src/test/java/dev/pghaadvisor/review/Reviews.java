@@ -87,9 +87,9 @@ public final class Reviews {
 	}
 
 	/** The first answer. Also asserts that the first finding is the cause of a No. */
-	static Answer failover(Map<String, String> files) {
+	static QuestionVerdict failover(Map<String, String> files) {
 		Reading reading = read(files);
-		Answer answer = reading.first().answers().get(0);
+		QuestionVerdict answer = reading.first().answers().get(0);
 		if (answer.isBad()) {
 			Verdict first = reading.verdicts().get(0);
 			assertThat(first.places()).as(answer.toString())

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 import dev.pghaadvisor.bundle.Persona;
 import dev.pghaadvisor.component.Components;
-import dev.pghaadvisor.review.Answer.Reply;
+import dev.pghaadvisor.review.QuestionVerdict.Reply;
 import dev.pghaadvisor.review.check.Verdict;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.path.Link;
@@ -74,7 +74,7 @@ class UnderstoodLinesTests {
 	void answersForTheFilesAndNeverTheOppositeForCollectedOnes(Reply reply, String reason, Tutorial cluster,
 			String paths, String from, String to) throws IOException {
 		Map<String, String> files = cluster.with(paths, from, to.replace('~', '\n'));
-		Answer answer = Reviews.failover(files);
+		QuestionVerdict answer = Reviews.failover(files);
 		assertThat(answer.toString()).contains(reason);
 		assertThat(answer.reply()).isEqualTo(reply);
 		// Hidden passwords alone would leave every answer open.
@@ -110,7 +110,7 @@ class UnderstoodLinesTests {
 		Map<String, String> files = Tutorial.VIP_ON_LEADER.with("keepalived", "/usr/bin/curl[^\"]*", "/etc/check.sh");
 		files.put("check.sh",
 				"#!/bin/bash\n" + script.replace("@", "http://127.0.0.1:8008/primary").replace('~', '\n'));
-		Answer answer = Reviews.failover(files);
+		QuestionVerdict answer = Reviews.failover(files);
 		assertThat(answer.isGood()).as(answer.toString()).isEqualTo(sound);
 		assertThat(answer.lines().stream().anyMatch((line) -> line.file().equals("check.sh"))).isNotEqualTo(sound);
 		assertThat(answer.toString()).doesNotContain("Blue-77", "typos");
@@ -122,7 +122,7 @@ class UnderstoodLinesTests {
 	@Exhaustive
 	@TimeLimited
 	void ourOwnFilesKeepTheirYesWhenCollected(Persona persona) throws IOException {
-		Answer answer = Reviews.failover(Reviews.collected(BrokenLinkTests.bundle(persona), this.folder));
+		QuestionVerdict answer = Reviews.failover(Reviews.collected(BrokenLinkTests.bundle(persona), this.folder));
 		assertThat(answer.reply()).as(answer.toString()).isEqualTo(Reply.YES);
 	}
 
@@ -221,7 +221,7 @@ class UnderstoodLinesTests {
 		Map<String, String> files = generated(Map.of());
 		assertThat(Reviews.failover(files).reply()).isEqualTo(Reply.YES);
 		files.replaceAll((path, text) -> text.replace(":8008/liveness", ":8009/liveness"));
-		Answer answer = Reviews.failover(files);
+		QuestionVerdict answer = Reviews.failover(files);
 		assertThat(answer.reply()).isEqualTo(Reply.UNKNOWN);
 		assertThat(answer.lines()).anyMatch((line) -> line.file().endsWith("check.sh"));
 	}

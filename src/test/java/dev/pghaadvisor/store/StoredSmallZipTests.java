@@ -2,7 +2,7 @@ package dev.pghaadvisor.store;
 
 import java.util.List;
 
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
 
@@ -12,14 +12,14 @@ class StoredSmallZipTests {
 
 	@Test
 	void keepsKeysAndArgumentsForOtherLanguages() {
-		SmallZip zip = new SmallZip(true, List.of(Message.of("input.line", 1200, Message.of("input.quoted", "db1"))),
+		ScriptZip zip = new ScriptZip(true, List.of(Message.of("input.line", 1200, Message.of("input.quoted", "db1"))),
 				Message.NONE);
 		assertThat(StoredSmallZip.read(StoredSmallZip.write(zip))).isEqualTo(zip);
 	}
 
 	@Test
 	void showsTheStoredEnglishIfItsKeyWasRewordedOrRemoved() {
-		SmallZip zip = StoredSmallZip.read("""
+		ScriptZip zip = StoredSmallZip.read("""
 				{"offered": true, "refusal": {"key": "", "arguments": [], "english": ""},
 				 "gaps": [{"key": "small-zip.kept-host", "arguments": [], "english": "Reworded."},
 				          {"key": "removed", "arguments": [3], "english": "Removed."}]}""");

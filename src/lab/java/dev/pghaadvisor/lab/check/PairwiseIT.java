@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.BundleFile;
 import dev.pghaadvisor.bundle.Pairwise;
@@ -122,7 +122,7 @@ class PairwiseIT {
 			assertThat(mine).isNotNull();
 			Work.HEAVY.during(() -> {
 				check(shape.platform(), sample, mine);
-				if (SmallZip.of(sample.recommendation()).offered()) {
+				if (ScriptZip.of(sample.recommendation()).offered()) {
 					check(shape.platform(), sample.asScriptZip(), mine);
 				}
 				return mine;

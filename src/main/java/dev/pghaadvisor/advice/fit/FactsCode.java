@@ -19,10 +19,10 @@ import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Topology;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +61,7 @@ public final class FactsCode {
 		return shape.nodes()
 			.roles()
 			.stream()
-			.map((roles) -> String.valueOf(bits(Nodes.ASSIGNED, roles)))
+			.map((roles) -> String.valueOf(bits(Topology.ASSIGNED, roles)))
 			.collect(Collectors.joining())
 				+ LongStream.concat(numbers, checks)
 					.mapToObj((number) -> "-" + Math.clamp(number, 0, LARGEST))
@@ -83,7 +83,7 @@ public final class FactsCode {
 		Set<Trait> traits = chosen(List.of(Trait.values()), in.next());
 		long lag = (long) in.nextInt() << 10;
 		Shape shape = shape(
-				new Nodes(parts[0].chars().mapToObj((digit) -> chosen(Nodes.ASSIGNED, digit - '0')).toList()),
+				new Topology(parts[0].chars().mapToObj((digit) -> chosen(Topology.ASSIGNED, digit - '0')).toList()),
 				in.next() > 0, in.next() > 0, in.next() > 0);
 		int standbys = in.next();
 		Synchronous mode = new Synchronous(standbys > 0, standbys, in.next() > 0, in.next() > 0);
@@ -96,7 +96,7 @@ public final class FactsCode {
 	}
 
 	/** The platform only stands for etcd's API, whose keys expire differently. */
-	public static Shape shape(Nodes nodes, boolean vip, boolean etcdV2, boolean reporting) {
+	public static Shape shape(Topology nodes, boolean vip, boolean etcdV2, boolean reporting) {
 		return new Shape(nodes, vip ? ClientAccess.KEEPALIVED : ClientAccess.MULTI_HOST,
 				etcdV2 ? Platform.DEBIAN_12 : Platform.DEBIAN_13, Placement.TOGETHER,
 				new AddOns(AddOns.Pooler.NONE, AddOns.Backups.NONE, false, reporting));

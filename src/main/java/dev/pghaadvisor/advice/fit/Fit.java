@@ -8,7 +8,7 @@ import dev.pghaadvisor.forecast.requirement.ExistingCluster;
 import dev.pghaadvisor.forecast.requirement.ExistingCluster.Trait;
 import dev.pghaadvisor.forecast.requirement.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Named;
@@ -55,10 +55,10 @@ public record Fit(Outcome outcome, List<Requirement> requirements, List<Message>
 		if (all.isEmpty()) {
 			return new Fit(Outcome.OPEN, all, List.of());
 		}
-		Nodes own = cluster.facts().shape().nodes();
+		Topology own = cluster.facts().shape().nodes();
 		ClusterPlan plan = recommendation.plan();
 		// A smaller design only counts if it meets the requirements itself.
-		Nodes needed = (plan != null && recommendation.missed() == 0) ? plan.shape().nodes() : own;
+		Topology needed = (plan != null && recommendation.missed() == 0) ? plan.shape().nodes() : own;
 		boolean more = cluster.has(Trait.FAILS_OVER) && (needed.hosts() < own.hosts()
 				|| (needed.hosts() == own.hosts() && needed.design() == Design.SIMPLE && own.design() == Design.FULL));
 		Outcome outcome = all.stream().anyMatch(Requirement::missed) ? Outcome.LACKS
@@ -74,7 +74,7 @@ public record Fit(Outcome outcome, List<Requirement> requirements, List<Message>
 		return answers.isAsked(question) && answers.answer(question).source() != AnswerSource.ASSUMED;
 	}
 
-	private static Message size(String key, Nodes nodes) {
+	private static Message size(String key, Topology nodes) {
 		return Message.of(key, nodes.hosts(), (nodes.design() == Design.FULL) ? 1 : 0);
 	}
 

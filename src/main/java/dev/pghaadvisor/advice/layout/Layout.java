@@ -7,8 +7,8 @@ import java.util.Map;
 
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Finding;
@@ -24,24 +24,24 @@ import org.jspecify.annotations.Nullable;
  * @param notices differences from the rules' advice, with reasons
  * @param causes the reason for each decision that the planner made itself
  */
-public record Layout(Advice advice, Shape shape, @Nullable Nodes before, int unused, List<Finding> notices,
-		Map<Subject, Cause> causes) {
+public record Layout(Advice advice, Shape shape, @Nullable Topology before, int unused, List<Finding> notices,
+		Map<Subject, DecisionReason> causes) {
 
 	public Layout {
 		notices = List.copyOf(notices);
 		causes = Map.copyOf(causes);
 	}
 
-	static Layout of(Advice advice, Nodes nodes) {
+	static Layout of(Advice advice, Topology nodes) {
 		return new Layout(advice, Shape.of(advice).with(nodes), null, 0, List.of(), Map.of());
 	}
 
 	/** The answer about hosts that describes these roles. */
-	public static Map<String, String> facts(Nodes nodes) {
+	public static Map<String, String> facts(Topology nodes) {
 		return Map.of(HostsAvailable.CHOICE.id(), HostsAvailable.holding(nodes.databases()).id());
 	}
 
-	public Nodes nodes() {
+	public Topology nodes() {
 		return this.shape.nodes();
 	}
 
@@ -64,7 +64,7 @@ public record Layout(Advice advice, Shape shape, @Nullable Nodes before, int unu
 		return new Layout(this.advice, this.shape, this.before, hosts, this.notices, this.causes);
 	}
 
-	public Layout changedFrom(Nodes running) {
+	public Layout changedFrom(Topology running) {
 		return new Layout(this.advice, this.shape, running, this.unused, this.notices, this.causes);
 	}
 
@@ -74,8 +74,8 @@ public record Layout(Advice advice, Shape shape, @Nullable Nodes before, int unu
 		return new Layout(this.advice, this.shape, this.before, this.unused, all, this.causes);
 	}
 
-	public Layout because(Subject subject, Cause cause) {
-		Map<Subject, Cause> all = new HashMap<>(this.causes);
+	public Layout because(Subject subject, DecisionReason cause) {
+		Map<Subject, DecisionReason> all = new HashMap<>(this.causes);
 		all.put(subject, cause);
 		return new Layout(this.advice, this.shape, this.before, this.unused, this.notices, all);
 	}

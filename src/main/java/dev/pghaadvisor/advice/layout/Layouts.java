@@ -14,10 +14,10 @@ import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.HostFailures;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Standby;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.rules.Advice;
@@ -88,22 +88,22 @@ public final class Layouts {
 	}
 
 	/** The sizes that the answers allow, the most preferred first. */
-	public List<Nodes> sizes(Answers answers) {
+	public List<Topology> sizes(Answers answers) {
 		Advice ruled = ruled(answers);
-		return Sizes.of(this.book, ruled).map((size) -> onExistingEtcd(size, ruled)).distinct().toList();
+		return AllowedLayouts.of(this.book, ruled).map((size) -> onExistingEtcd(size, ruled)).distinct().toList();
 	}
 
 	/**
 	 * Users who have an etcd order no host or disk for another. Hosts that come without
 	 * its endpoints still get their own.
 	 */
-	private Nodes onExistingEtcd(Nodes size, Advice ruled) {
+	private Topology onExistingEtcd(Topology size, Advice ruled) {
 		boolean costsHardware = size.dedicated(Role.ETCD) > 0 || ruled.answers().is("layers", "separate")
 				|| ruled.settings().value(PlanChoices.OWN_ETCD_DISK);
 		if (!costsHardware || !canUseExistingEtcd(ruled)) {
 			return size;
 		}
-		Nodes smaller = new Nodes(OwnLayout.withoutEtcd(size, 0));
+		Topology smaller = new Topology(OwnLayout.withoutEtcd(size, 0));
 		int entered = this.asked.hosts().size();
 		Built running = this.asked.running();
 		if (running != null) {
@@ -128,32 +128,33 @@ public final class Layouts {
 	 * finds.
 	 */
 	public boolean separatesLayers(Answers answers) {
-		Nodes least = Sizes.least(this.book, ruled(answers));
+		Topology least = AllowedLayouts.least(this.book, ruled(answers));
 		boolean onlyProxiesToSeparate = answers.is("layers", "separate") && canUseExistingEtcd(ruled(answers));
 		return least.dedicated(Role.HAPROXY) > 0 || !least.etcdOnDatabaseHosts() || onlyProxiesToSeparate;
 	}
 
-	/** The layout for one of the {@link Sizes}. */
-	public Layout ofSize(Answers answers, Nodes nodes) {
+	/** The layout for one of the {@link AllowedLayouts}. */
+	public Layout ofSize(Answers answers, Topology nodes) {
 		Advice ruled = ruled(answers);
 		if (this.asked.running() == null && this.asked.hosts().size() < HostsAvailable.THREE.most()
 				&& answers.is("hosts", "two") && answers.is("etcd", "existing") && !nodes.single()) {
 			// Two hosts and the answer that an etcd exists need no endpoints.
-			return imposed(answers, new Built(new Nodes(OwnLayout.withoutEtcd(nodes, 0)), entry(ruled, nodes)),
+			return imposed(answers, new Built(new Topology(OwnLayout.withoutEtcd(nodes, 0)), entry(ruled, nodes)),
 					Message.of("layout.etcd.because"));
 		}
-		if (nodes.equals(ruled.settings().value(Footprint.CHOICE).nodes()) && !Sizes.lacksSubnet(nodes, ruled)) {
+		if (nodes.equals(ruled.settings().value(Footprint.CHOICE).nodes())
+				&& !AllowedLayouts.lacksSubnet(nodes, ruled)) {
 			return Layout.of(ruled, nodes);
 		}
 		Advice asIf = ruled.given().isEmpty() ? ruled : asIf(answers, nodes.design());
 		Advice advice = ofCluster(asIf, new Built(nodes, entry(ruled, nodes)),
 				ruled.given().orElse(Message.of("size.smallest")));
-		return Layout.of(ruled.given().isPresent() ? advice : advice.chosenBy(Sizes.RULE), nodes);
+		return Layout.of(ruled.given().isPresent() ? advice : advice.chosenBy(AllowedLayouts.RULE), nodes);
 	}
 
 	/** A layout that the request dictates. Suggestions such as strict mode follow it. */
 	public Layout imposed(Answers open, Built built, Message because) {
-		Nodes nodes = built.nodes();
+		Topology nodes = built.nodes();
 		Answers answers = open.knowing(Layout.facts(nodes));
 		Advice asIf = this.book.asIf(answers, nodes.design(), nodes.failover());
 		return Layout.of(nodes.single()
@@ -162,14 +163,15 @@ public final class Layouts {
 	}
 
 	/** Gives other roles the usual entry point. One server has none to pass on. */
-	public Built withEntryPoint(Answers answers, Nodes nodes, ClientAccess usual) {
+	public Built withEntryPoint(Answers answers, Topology nodes, ClientAccess usual) {
 		return new Built(nodes, nodes.single() ? ClientAccess.DIRECT : (usual != ClientAccess.DIRECT) ? usual
 				: this.book.settings(answers, nodes.design()).value(ClientAccess.CHOICE));
 	}
 
 	/** The entry point that a new cluster gets with these roles. */
-	public static ClientAccess entry(Advice ruled, Nodes nodes) {
-		return Sizes.lacksSubnet(nodes, ruled) ? ClientAccess.MULTI_HOST : ruled.settings().value(ClientAccess.CHOICE);
+	public static ClientAccess entry(Advice ruled, Topology nodes) {
+		return AllowedLayouts.lacksSubnet(nodes, ruled) ? ClientAccess.MULTI_HOST
+				: ruled.settings().value(ClientAccess.CHOICE);
 	}
 
 	/** Corrects the rules' settings for a layout that they didn't choose. */

@@ -6,22 +6,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import dev.pghaadvisor.advice.intent.Intent;
-import dev.pghaadvisor.advice.layout.Cause;
+import dev.pghaadvisor.advice.intent.ParsedRequest;
+import dev.pghaadvisor.advice.layout.Candidate;
+import dev.pghaadvisor.advice.layout.CandidateRanking;
+import dev.pghaadvisor.advice.layout.DecisionReason;
 import dev.pghaadvisor.advice.layout.Layout;
 import dev.pghaadvisor.advice.layout.LayoutNotices;
 import dev.pghaadvisor.advice.layout.Layouts;
-import dev.pghaadvisor.advice.layout.Standing;
 import dev.pghaadvisor.advice.layout.Subject;
-import dev.pghaadvisor.advice.layout.Trial;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.RestoreInputs;
-import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.text.Message;
 
-/** Finds the first of some {@link Candidates} that meets the most needs. */
+/** Finds the first of some {@link CandidateLayouts} that meets the most needs. */
 final class Search {
 
 	private final OpenAnswers open;
@@ -34,9 +34,9 @@ final class Search {
 
 	private final Map<List<Object>, Answers> adjusted = new HashMap<>();
 
-	private final Map<Advice, Optional<Trial>> judged = new IdentityHashMap<>();
+	private final Map<Advice, Optional<Candidate>> judged = new IdentityHashMap<>();
 
-	Search(Intent intent) {
+	Search(ParsedRequest intent) {
 		this.open = new OpenAnswers(intent);
 		this.preferred = this.open.preferred();
 		this.suggestsProbes = !intent.isSettled();
@@ -49,21 +49,21 @@ final class Search {
 
 	/** Returns empty if the answers rule out every cluster. */
 	Optional<Layout> bestOf(Layouts design) {
-		return best(new Candidates.AnySize(design, Integer.MAX_VALUE));
+		return best(new CandidateLayouts.AnySize(design, Integer.MAX_VALUE));
 	}
 
 	/** Like {@link #bestOf}, without the sizes that have more hosts. */
 	Optional<Layout> bestWithin(Layouts design, int hosts) {
-		return best(new Candidates.AnySize(design, hosts));
+		return best(new CandidateLayouts.AnySize(design, hosts));
 	}
 
 	/** Chooses the open answers for roles that the request dictates. */
 	Layout bestOn(Layouts layouts, Built roles, Message because) {
-		return best(new Candidates.FixedRoles(layouts, roles, because)).orElseThrow();
+		return best(new CandidateLayouts.FixedRoles(layouts, roles, because)).orElseThrow();
 	}
 
-	private Optional<Layout> best(Candidates candidates) {
-		List<Nodes> sizes = candidates.sizes(this.preferred);
+	private Optional<Layout> best(CandidateLayouts candidates) {
+		List<Topology> sizes = candidates.sizes(this.preferred);
 		if (sizes.isEmpty()) {
 			return Optional.empty();
 		}
@@ -85,9 +85,9 @@ final class Search {
 	}
 
 	private Layout recordWhyItWon(Layout best, Layout usual) {
-		Trial winner = judge(best).orElseThrow();
-		Trial loser = judge(usual).orElseThrow();
-		Cause need = new Cause.ByNeed(winner.gainOver(loser), loser);
+		Candidate winner = judge(best).orElseThrow();
+		Candidate loser = judge(usual).orElseThrow();
+		DecisionReason need = new DecisionReason.ByNeed(winner.gainOver(loser), loser);
 		Layout recorded = best;
 		if (!winner.nodes().equals(loser.nodes())) {
 			recorded = recorded.because(Subject.MACHINES, need);
@@ -103,9 +103,9 @@ final class Search {
 	}
 
 	/** Stops once no size could meet more. */
-	private Layout improve(Layout known, Candidates candidates, Answers answers, List<Nodes> sizes) {
+	private Layout improve(Layout known, CandidateLayouts candidates, Answers answers, List<Topology> sizes) {
 		Layout best = known;
-		for (Nodes size : sizes) {
+		for (Topology size : sizes) {
 			if (!mightImprove(best)) {
 				break;
 			}
@@ -120,8 +120,8 @@ final class Search {
 	/**
 	 * An outage limit that no size meets buys no host, but can give hosts other roles.
 	 */
-	private Layout comeCloser(Layout best, Candidates candidates) {
-		Trial known = judge(best).filter(Trial::isTooSlow).orElse(null);
+	private Layout comeCloser(Layout best, CandidateLayouts candidates) {
+		Candidate known = judge(best).filter(Candidate::isTooSlow).orElse(null);
 		if (known == null) {
 			return best;
 		}
@@ -139,18 +139,18 @@ final class Search {
 	}
 
 	private boolean mightImprove(Layout layout) {
-		return judge(layout).filter(Trial::mightImprove).isPresent();
+		return judge(layout).filter(Candidate::mightImprove).isPresent();
 	}
 
 	private boolean isBetter(Layout next, Layout best) {
-		Trial known = judge(best).orElseThrow();
-		return judge(next).filter((trial) -> Standing.isPreferred(trial, known) && trial.isSound()).isPresent();
+		Candidate known = judge(best).orElseThrow();
+		return judge(next).filter((trial) -> CandidateRanking.isPreferred(trial, known) && trial.isSound()).isPresent();
 	}
 
 	/**
 	 * Some suggestions depend on the hosts, so they are corrected once those are known.
 	 */
-	private Layout layOut(Candidates candidates, Answers answers, Nodes size) {
+	private Layout layOut(CandidateLayouts candidates, Answers answers, Topology size) {
 		Layout layout = candidates.layout(answers, size);
 		Map<String, String> corrections = this.open.corrections(layout);
 		return corrections.isEmpty() ? layout : candidates.layout(adjust(layout.advice().answers(), corrections), size);
@@ -167,9 +167,9 @@ final class Search {
 	/**
 	 * Judges a layout on example hosts. Returns empty if the other settings rule it out.
 	 */
-	Optional<Trial> judge(Layout layout) {
+	Optional<Candidate> judge(Layout layout) {
 		return this.judged.computeIfAbsent(layout.advice(),
-				(advice) -> Trial.of(layout, this.typed, this.suggestsProbes));
+				(advice) -> Candidate.of(layout, this.typed, this.suggestsProbes));
 	}
 
 }

@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.forecast.client.Run;
 import dev.pghaadvisor.forecast.outage.Forecasts;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Placement;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Decimal;
 import dev.pghaadvisor.text.Message;
@@ -110,7 +110,7 @@ public record EvidenceTable(String name, Message title, Message shortTitle, List
 	/** A title such as "Simple design, 3 hosts on Debian 13, three sites". */
 	static Message title(Shape shape) {
 		boolean simple = shape.design() == Design.SIMPLE;
-		Nodes nodes = shape.nodes();
+		Topology nodes = shape.nodes();
 		return title(shape,
 				nodes.hasWitness() ? Message.of(simple ? "size-name.simplew" : "size-name.fullw", nodes.databases())
 						: Message.of(simple ? "size-name.simple" : "size-name.full", nodes.hosts()));

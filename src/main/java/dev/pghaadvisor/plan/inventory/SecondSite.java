@@ -14,10 +14,10 @@ import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.network.Ipv4Address;
 import dev.pghaadvisor.plan.network.Vip;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.StandbySize;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.text.Message;
 
@@ -78,11 +78,11 @@ final class SecondSite {
 		if (given.isEmpty() && (!inventory.isExample() || inventory.find(UNKNOWN).isPresent())) {
 			return Optional.empty();
 		}
-		Nodes usual = size.beside(shape.nodes());
+		Topology usual = size.beside(shape.nodes());
 		List<HostEntry> all = given.isEmpty() ? EXAMPLES.get(shape.forStandby(usual))
 				: StandbyHosts.withRoles(shape, given);
 		List<HostEntry> hosts = all.stream().filter((host) -> !isBackup(host)).toList();
-		Shape second = shape.forStandby(new Nodes(StandbyHosts.roles(shape, hosts)));
+		Shape second = shape.forStandby(new Topology(StandbyHosts.roles(shape, hosts)));
 		Vip vip = inventory.find(InventoryFields.STANDBY_VIP).orElseGet(EXAMPLE_VIP);
 		Map<InventoryField<?>, Object> values = new HashMap<>(inventory.values());
 		values.put(InventoryFields.HOSTS, hosts);

@@ -25,7 +25,7 @@ import dev.pghaadvisor.rules.Settings;
  * @param placement the location of the hosts
  * @param addOns pooler, backups and monitoring
  */
-public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placement placement, AddOns addOns) {
+public record Shape(Topology nodes, ClientAccess entry, Platform platform, Placement placement, AddOns addOns) {
 
 	public Shape {
 		// One database host with witnesses has an entry point, because a second will
@@ -98,7 +98,7 @@ public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placemen
 	 * Returns an example host for each node.
 	 */
 	public List<HostSlot> slots() {
-		Nodes nodes = this.nodes;
+		Topology nodes = this.nodes;
 		// Four database hosts and a witness pair up, because the witness's site stores no
 		// data.
 		List<Integer> sites = (this.placement != Placement.THREE_SITES) ? Collections.nCopies(nodes.hosts(), 1)
@@ -140,7 +140,7 @@ public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placemen
 		return this.nodes.id();
 	}
 
-	public Shape with(Nodes others) {
+	public Shape with(Topology others) {
 		return new Shape(others, this.entry, this.platform, this.placement, this.addOns);
 	}
 
@@ -232,7 +232,7 @@ public record Shape(Nodes nodes, ClientAccess entry, Platform platform, Placemen
 	}
 
 	/** The shape of a second site with these nodes. One server needs no entry point. */
-	public Shape forStandby(Nodes others) {
+	public Shape forStandby(Topology others) {
 		return new Shape(others, others.single() ? ClientAccess.DIRECT : this.entry, this.platform,
 				others.single() ? Placement.TOGETHER : this.placement, this.addOns);
 	}

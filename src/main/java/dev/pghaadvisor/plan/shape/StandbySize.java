@@ -13,11 +13,11 @@ public enum StandbySize implements Named {
 	public static final Choice.Ruled<StandbySize> CHOICE = new Choice.Ruled<>("standby-size",
 			Values.of(StandbySize.class));
 
-	public Nodes beside(Nodes first) {
+	public Topology beside(Topology first) {
 		if (this == ONE) {
 			return Footprint.SIMPLE_1.nodes();
 		}
-		Nodes three = ((first.design() == Design.FULL) ? Footprint.FULL_3 : Footprint.SIMPLE_3).nodes();
+		Topology three = ((first.design() == Design.FULL) ? Footprint.FULL_3 : Footprint.SIMPLE_3).nodes();
 		return (this == THREE && first.hosts() > three.hosts()) ? three : first;
 	}
 

@@ -22,8 +22,8 @@ import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.network.Vip;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.ChangeEffect;
 import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.report.view.ClusterChange;
@@ -108,7 +108,7 @@ public final class Changes {
 		List<ClusterChange.ChangedValue> inputs = inputs(advisor, asked);
 		String name = running.plan().inventory().cluster().value();
 		Message headline = asConfirmed ? headline("unconfirmed", name, "") : headline(procedure, inputs, name);
-		Impact impact = new Impact(procedure, bundle, changed);
+		ChangeImpact impact = new ChangeImpact(procedure, bundle, changed);
 		if (manual != null) {
 			return new ClusterChange(headline, inputs, settings.values(), manual.postgresql(), 0, List.of(),
 					manual.clients(impact.clients()), verdicts(advisor, asked), warnings(advisor, asked), List.of(),
@@ -170,7 +170,7 @@ public final class Changes {
 	}
 
 	private static String programs(Host host) {
-		return Nodes.ASSIGNED.stream()
+		return Topology.ASSIGNED.stream()
 			.filter(host::has)
 			.map((role) -> role.programs().getFirst())
 			.collect(Collectors.joining(" + "));
@@ -226,7 +226,7 @@ public final class Changes {
 		});
 		for (Host host : plan.hosts()) {
 			values.put("hosts " + host.name(), host.address() + " "
-					+ Nodes.ASSIGNED.stream().filter(host::has).map(Role::id).collect(Collectors.joining("+")));
+					+ Topology.ASSIGNED.stream().filter(host::has).map(Role::id).collect(Collectors.joining("+")));
 			plan.inventory().host(host.name()).toMap().forEach((field, value) -> {
 				if (!field.matches("name|address")) {
 					values.put("hosts " + host.name() + " " + field, value.toString());

@@ -16,9 +16,9 @@ import dev.pghaadvisor.plan.network.EtcdEndpoint;
 import dev.pghaadvisor.plan.network.Transport;
 import dev.pghaadvisor.plan.settings.ImportMethod;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Platform;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.text.Message;
 
 /** The changes that preflight.sh, reshape.yml or site.yml would refuse on the hosts. */
@@ -93,7 +93,7 @@ final class Refusals {
 		add(site.differs((plan) -> plan.shape().design()) && !(site.toFull() && site.now().inventory().wasSimple()),
 				"design");
 		add(site.toFull() && (site.moves(Role.POSTGRESQL) || site.moves(Role.ETCD)), "full-alone");
-		for (Role role : Nodes.ASSIGNED) {
+		for (Role role : Topology.ASSIGNED) {
 			// reshape.yml can replace the dead one of two database hosts, which no file
 			// shows.
 			int fewest = (role == Role.ETCD) ? 2 : 1;

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Host;
 import dev.pghaadvisor.plan.OtherSite;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.rules.Design;
 
 /** How one site's hosts differ. As in reshape.yml, an address identifies a machine. */
@@ -68,7 +68,7 @@ record SiteChange(ClusterPlan then, ClusterPlan now) {
 	}
 
 	boolean reshapes() {
-		return Nodes.ASSIGNED.stream().anyMatch(this::moves);
+		return Topology.ASSIGNED.stream().anyMatch(this::moves);
 	}
 
 	List<Host> renamed() {

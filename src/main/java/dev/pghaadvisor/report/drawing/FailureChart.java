@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 
 import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.report.view.ClientLane;
-import dev.pghaadvisor.report.view.Outage;
+import dev.pghaadvisor.report.view.OutageView;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,7 @@ public record FailureChart(int seconds, List<Message> names, List<Row> rows) {
 			.filter((outage) -> !outage.unbounded())
 			.flatMapToDouble((outage) -> DoubleStream.concat(
 					DoubleStream.of(Math.min(outage.figures().boundSeconds(), outage.worst() + LONGEST_DELAY)),
-					outage.runs().stream().mapToDouble(Outage.Run::seconds)))
+					outage.runs().stream().mapToDouble(OutageView.Run::seconds)))
 			.max()
 			.orElse(0);
 		int seconds = axis(longest);
@@ -168,7 +168,7 @@ public record FailureChart(int seconds, List<Message> names, List<Row> rows) {
 	 * One cluster's forecast for a failure. The outage is null if the failure doesn't
 	 * apply.
 	 */
-	public record Band(Message name, @Nullable Outage outage, int seconds) {
+	public record Band(Message name, @Nullable OutageView outage, int seconds) {
 
 		private boolean lost() {
 			return this.outage != null && this.outage.runs().stream().anyMatch((run) -> run.lostWrites() > 0);

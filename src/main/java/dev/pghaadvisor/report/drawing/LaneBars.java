@@ -8,7 +8,7 @@ import dev.pghaadvisor.forecast.client.ExpectedLane;
 import dev.pghaadvisor.forecast.client.Lane;
 import dev.pghaadvisor.forecast.client.Run;
 import dev.pghaadvisor.report.view.ClientLane;
-import dev.pghaadvisor.report.view.Outage;
+import dev.pghaadvisor.report.view.OutageView;
 import dev.pghaadvisor.text.Decimal;
 import dev.pghaadvisor.text.Message;
 
@@ -19,12 +19,12 @@ public final class LaneBars {
 	}
 
 	/** Selects the median run for each kind of client. */
-	static List<ClientLane> recorded(List<Outage.Run> runs, int seconds) {
+	static List<ClientLane> recorded(List<OutageView.Run> runs, int seconds) {
 		List<ClientLane> lanes = new ArrayList<>();
 		for (String client : List.of(Run.TRANSACTION, Run.POOL, Run.READER)) {
-			List<Outage.Run> recorded = runs.stream()
+			List<OutageView.Run> recorded = runs.stream()
 				.filter((run) -> run.client().equals(client) && !run.saw().isEmpty())
-				.sorted(Comparator.comparing(Outage.Run::seconds))
+				.sorted(Comparator.comparing(OutageView.Run::seconds))
 				.toList();
 			if (!recorded.isEmpty()) {
 				lanes.add(of(client, recorded.get(recorded.size() / 2).saw(), seconds));
@@ -33,7 +33,7 @@ public final class LaneBars {
 		return lanes;
 	}
 
-	static List<ClientLane> expected(List<Outage.Expected> lanes, int seconds) {
+	static List<ClientLane> expected(List<OutageView.Expected> lanes, int seconds) {
 		return lanes.stream().map((lane) -> of(lane.client(), lane.meets(), seconds)).toList();
 	}
 

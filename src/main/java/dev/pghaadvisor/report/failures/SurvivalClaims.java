@@ -5,7 +5,7 @@ import java.util.List;
 
 import dev.pghaadvisor.forecast.survival.Survival;
 import dev.pghaadvisor.plan.shape.HostSlot;
-import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Message;
 
@@ -15,7 +15,7 @@ import dev.pghaadvisor.text.Message;
 public record SurvivalClaims(Survival survival) {
 
 	public List<Message> survives() {
-		Nodes nodes = this.survival.shape().nodes();
+		Topology nodes = this.survival.shape().nodes();
 		List<HostSlot> fatal = this.survival.fatalHosts();
 		List<Message> claims = new ArrayList<>();
 		if (fatal.size() < nodes.hosts()) {

@@ -18,8 +18,8 @@ import dev.pghaadvisor.plan.StoredBackups;
 import dev.pghaadvisor.plan.inventory.Hardware;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.report.view.Order;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.text.Message;
@@ -86,12 +86,12 @@ public final class Orders {
 		return all.stream().filter((one) -> one.count() > 0).toList();
 	}
 
-	public static boolean hasOwnHosts(Nodes nodes, Role role) {
+	public static boolean hasOwnHosts(Topology nodes, Role role) {
 		return nodes.dedicated(role) > 0 && (role != Role.ETCD || !nodes.etcdOnDatabaseHosts());
 	}
 
 	/** Adds up all machines of both sites, if the first site had these nodes. */
-	public static Message total(ClusterPlan plan, Nodes nodes) {
+	public static Message total(ClusterPlan plan, Topology nodes) {
 		List<Batch> all = machines(plan, nodes);
 		return Message.of("order.total", sum(all, (one) -> 1), sum(all, Batch::cores), sum(all, Batch::memoryGb),
 				sum(all, Batch::diskGb));
@@ -101,9 +101,9 @@ public final class Orders {
 		return all.stream().mapToInt((one) -> one.count() * each.applyAsInt(one)).sum();
 	}
 
-	private static List<Batch> machines(ClusterPlan plan, Nodes first) {
+	private static List<Batch> machines(ClusterPlan plan, Topology first) {
 		Optional<OtherSite> other = OtherSite.of(plan);
-		Nodes nodes = new Nodes(Stream.concat(Stream.of(first), other.map((site) -> site.beside(first)).stream())
+		Topology nodes = new Topology(Stream.concat(Stream.of(first), other.map((site) -> site.beside(first)).stream())
 			.flatMap((site) -> site.roles().stream())
 			.toList());
 		Hardware host = Hardware.of(plan.inventory());

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.DowntimeOption;
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.advice.layout.Trial;
+import dev.pghaadvisor.advice.layout.Candidate;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.availability.Availability;
 import dev.pghaadvisor.forecast.availability.Event;
@@ -50,7 +50,7 @@ public final class DowntimeBars {
 	}
 
 	private DowntimeChart chart() {
-		DowntimeOption current = new DowntimeOption(Map.of(), new Trial(this.own), false, List.of());
+		DowntimeOption current = new DowntimeOption(Map.of(), new Candidate(this.own), false, List.of());
 		List<DowntimeOption> all = Stream.concat(Stream.of(current), this.options.stream())
 			.sorted(Comparator.comparing(DowntimeOption::minutes).reversed())
 			.toList();

@@ -5,16 +5,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
+import dev.pghaadvisor.advice.OfferOutcome;
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.advice.Result;
 import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Message;
 
 /** Names an offer after the cluster that it opens. */
-record Label(Recommendation now, Result result) {
+record Label(Recommendation now, OfferOutcome result) {
 
 	/** The questions of custom rules are named by their text. */
 	Message of(Map<String, String> change) {
@@ -48,12 +48,12 @@ record Label(Recommendation now, Result result) {
 
 	/** An answer only sets a limit, so the result says what the hosts are for. */
 	private Message machines() {
-		Nodes after = after();
+		Topology after = after();
 		if (after.single()) {
 			return Message.of(this.result.plan().hasStandbyServer() ? "action.two-servers" : "action.one-server");
 		}
 		ClusterPlan plan = this.now.plan();
-		Nodes before = (plan != null) ? plan.shape().nodes() : null;
+		Topology before = (plan != null) ? plan.shape().nodes() : null;
 		boolean ownLayers = after.dedicated(Role.HAPROXY) > 0 || !after.etcdOnDatabaseHosts();
 		if (before == null || before.databases() != after.databases() && !ownLayers) {
 			return after.hasWitness() && after.databases() == 2 ? Message.of("action.pair")
@@ -66,7 +66,7 @@ record Label(Recommendation now, Result result) {
 		return Message.of("action.machines", this.result.machines());
 	}
 
-	private Nodes after() {
+	private Topology after() {
 		return this.result.plan().shape().nodes();
 	}
 

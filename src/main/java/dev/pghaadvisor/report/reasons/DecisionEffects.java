@@ -8,7 +8,7 @@ import dev.pghaadvisor.advice.Evaluation;
 import dev.pghaadvisor.advice.Explanation;
 import dev.pghaadvisor.advice.PlanDecision;
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.advice.layout.Cause;
+import dev.pghaadvisor.advice.layout.DecisionReason;
 import dev.pghaadvisor.advice.layout.Subject;
 import dev.pghaadvisor.forecast.requirement.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
@@ -17,8 +17,8 @@ import dev.pghaadvisor.plan.Reads;
 import dev.pghaadvisor.plan.settings.PatroniTimers;
 import dev.pghaadvisor.plan.settings.Synchronous;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.report.machines.Orders;
 import dev.pghaadvisor.rules.Remedy;
@@ -36,7 +36,7 @@ final class DecisionEffects {
 
 	private final ClusterPlan plan;
 
-	private final Nodes nodes;
+	private final Topology nodes;
 
 	private final Answers answers;
 
@@ -66,7 +66,7 @@ final class DecisionEffects {
 		new Connecting(plan).sentences().forEach((sentence) -> this.lines.add(new Line("network", sentence)));
 		backups(evaluation.decision(Subject.BACKUPS));
 
-		if (evaluation.decision(Subject.DESIGN).cause() instanceof Cause.ByRequest) {
+		if (evaluation.decision(Subject.DESIGN).cause() instanceof DecisionReason.ByRequest) {
 			say("hosts", "design.own." + this.nodes.design().id());
 		}
 	}
@@ -80,7 +80,7 @@ final class DecisionEffects {
 	}
 
 	private void timers(PlanDecision decision) {
-		if (!this.nodes.single() && decision.cause() instanceof Cause.ByRule by
+		if (!this.nodes.single() && decision.cause() instanceof DecisionReason.ByRule by
 				&& by.rule().answers().containsKey("rto")) {
 			PatroniTimers timers = this.plan.patroni();
 			say("rto", "timers.short-lock", timers.ttl() - timers.loopWait(), timers.ttl());
@@ -115,21 +115,21 @@ final class DecisionEffects {
 		}
 	}
 
-	private void whyThisMode(Cause cause, Synchronous mode) {
-		if (mode.on() && !(cause instanceof Cause.ByRequest)) {
+	private void whyThisMode(DecisionReason cause, Synchronous mode) {
+		if (mode.on() && !(cause instanceof DecisionReason.ByRequest)) {
 			whyCommitsWait(cause);
 		}
-		if (cause instanceof Cause.ByNeed need && need.loser().sketch().synchronous().strict()
+		if (cause instanceof DecisionReason.ByNeed need && need.loser().sketch().synchronous().strict()
 				&& List.of("sites", "host-failures").contains(need.question())) {
 			say("rpo", "replication.too-few-hosts");
 		}
 	}
 
-	private void whyCommitsWait(Cause cause) {
+	private void whyCommitsWait(DecisionReason cause) {
 		if (this.answers.is("rpo", "zero")) {
 			say("rpo", "replication.no-loss-allowed");
 		}
-		else if (cause instanceof Cause.ByNeed need && need.question().equals("rpo")) {
+		else if (cause instanceof DecisionReason.ByNeed need && need.question().equals("rpo")) {
 			say("rpo", "replication.for-limit");
 		}
 		else {
@@ -182,7 +182,7 @@ final class DecisionEffects {
 	}
 
 	private void machines(PlanDecision decision) {
-		Cause cause = decision.cause();
+		DecisionReason cause = decision.cause();
 		if (!this.nodes.single()) {
 			say("host-failures", "machines." + databaseHosts(), this.nodes.databases());
 		}
@@ -204,7 +204,7 @@ final class DecisionEffects {
 				separated = true;
 			}
 		}
-		if (separated && !(cause instanceof Cause.ByRequest)) {
+		if (separated && !(cause instanceof DecisionReason.ByRequest)) {
 			whySeparate(question, cause);
 		}
 	}
@@ -233,7 +233,7 @@ final class DecisionEffects {
 	/**
 	 * Separate layers shorten a failover, or go beyond the requirements.
 	 */
-	private void whySeparate(String question, Cause cause) {
+	private void whySeparate(String question, DecisionReason cause) {
 		if (this.answers.is("layers", "separate")) {
 			return;
 		}
@@ -241,17 +241,17 @@ final class DecisionEffects {
 		if (fewer.isPresent()) {
 			say(question, "machines.by-default");
 		}
-		else if (cause instanceof Cause.ByNeed need && need.question().equals("rto")) {
+		else if (cause instanceof DecisionReason.ByNeed need && need.question().equals("rto")) {
 			say(question, "machines.for-outage");
 			offer(question, this.recommendation.explanation().smallerWith("rto", "minutes"));
 		}
 		offer(question, fewer);
 	}
 
-	private static String questionBehind(Cause cause) {
+	private static String questionBehind(DecisionReason cause) {
 		return switch (cause) {
-			case Cause.ByNeed need -> need.question();
-			case Cause.ByRule by -> by.rule().answers().keySet().stream().findFirst().orElse("hosts");
+			case DecisionReason.ByNeed need -> need.question();
+			case DecisionReason.ByRule by -> by.rule().answers().keySet().stream().findFirst().orElse("hosts");
 			default -> "hosts";
 		};
 	}
@@ -287,7 +287,7 @@ final class DecisionEffects {
 			// A warning says that these are left to the user.
 			return;
 		}
-		if (decision.cause() instanceof Cause.ByNeed need && this.nodes.single()) {
+		if (decision.cause() instanceof DecisionReason.ByNeed need && this.nodes.single()) {
 			say("backups", "backups." + decision.choice());
 			say("backups", "backups.for-requirement", Message.of("requirement." + need.question()));
 		}

@@ -8,9 +8,9 @@ import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.availability.YearlyDowntime;
 import dev.pghaadvisor.forecast.requirement.Shortfalls;
 import dev.pghaadvisor.plan.OtherSite;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.plan.shape.StandbySize;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
 
@@ -86,8 +86,8 @@ public record Rivals(Assessment own, Assessment other) {
 	/**
 	 * A standby cluster has the first site's design, even if it has a size of its own.
 	 */
-	private static Nodes standbyNodes(Shape first, OtherSite other) {
-		Nodes own = other.shape().nodes();
+	private static Topology standbyNodes(Shape first, OtherSite other) {
+		Topology own = other.shape().nodes();
 		if (own.single() || first.design() == other.own().shape().design()) {
 			return own;
 		}

@@ -13,11 +13,11 @@ import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.forecast.outage.Scenario;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.report.failures.SurvivalClaims;
-import dev.pghaadvisor.report.view.Outage;
+import dev.pghaadvisor.report.view.OutageView;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Message;
@@ -49,7 +49,10 @@ public final class Sides {
 	static ReportView.Side side(DesignForecast forecast) {
 		Assessment cluster = forecast.assessment();
 		Shape shape = cluster.shape();
-		List<Outage> outages = forecast.forecasts().stream().map((one) -> outage(one, figures(one, forecast))).toList();
+		List<OutageView> outages = forecast.forecasts()
+			.stream()
+			.map((one) -> outage(one, figures(one, forecast)))
+			.toList();
 		if (shape.single()) {
 			return OtherSite.of(cluster.plan()).isPresent() ? twoServers(outages) : oneServer(outages);
 		}
@@ -72,14 +75,14 @@ public final class Sides {
 			.then(unsaid ? Message.of("outage.earlier-release") : Message.NONE);
 	}
 
-	private static ReportView.Side oneServer(List<Outage> outages) {
+	private static ReportView.Side oneServer(List<OutageView> outages) {
 		return new ReportView.Side(Design.SIMPLE.id(), Message.of("title.one-server"), true, 1,
 				texts("side.one-server.parts"), Message.of("side.entry.server"), texts("side.server-survives"),
 				texts("side.one-server.stops"), texts("side.fewest"), outages, List.of(),
 				Message.of("outage.whose-server"));
 	}
 
-	private static ReportView.Side twoServers(List<Outage> outages) {
+	private static ReportView.Side twoServers(List<OutageView> outages) {
 		return new ReportView.Side(Design.SIMPLE.id(), Message.of("side.two-servers"), true, 2,
 				texts("side.two-servers.parts"), Message.of("side.entry.leading-server"), texts("side.server-survives"),
 				texts("side.two-servers.stops"), texts("side.fewest"), outages, List.of(),
@@ -116,7 +119,7 @@ public final class Sides {
 		};
 	}
 
-	private static List<Message> parts(Nodes nodes, ClientAccess entry) {
+	private static List<Message> parts(Topology nodes, ClientAccess entry) {
 		List<Message> parts = new ArrayList<>(List.of(Message.of("side.databases", nodes.databases()), etcd(nodes)));
 		boolean full = nodes.design() == Design.FULL;
 		if (entry == ClientAccess.KEEPALIVED) {
@@ -130,7 +133,7 @@ public final class Sides {
 		return parts;
 	}
 
-	private static Message inFront(Nodes nodes, Message programs) {
+	private static Message inFront(Topology nodes, Message programs) {
 		if (nodes.dedicated(Role.HAPROXY) > 0) {
 			return Message.of("side.on-own-hosts", programs, nodes.dedicated(Role.HAPROXY));
 		}
@@ -140,7 +143,7 @@ public final class Sides {
 		return Message.of(onSome ? "side.on-some-databases" : "side.on-databases", programs);
 	}
 
-	static Message etcd(Nodes nodes) {
+	static Message etcd(Topology nodes) {
 		int shared = nodes.etcdMembers() - nodes.dedicated(Role.ETCD);
 		if (shared == 0) {
 			return nodes.has(Role.ETCD) ? Message.of("side.etcd.apart", nodes.dedicated(Role.ETCD))
@@ -170,19 +173,19 @@ public final class Sides {
 			.orElse(calculated);
 	}
 
-	private static Outage outage(Forecast forecast, OutageFigures figures) {
-		return new Outage(forecast.scenario().id(), forecast.scenario().title(), forecast.best(), forecast.expected(),
-				forecast.worst(), forecast.unbounded(), forecast.clientSees(), forecast.how(), forecast.evidence(),
-				forecast.recording(),
+	private static OutageView outage(Forecast forecast, OutageFigures figures) {
+		return new OutageView(forecast.scenario().id(), forecast.scenario().title(), forecast.best(),
+				forecast.expected(), forecast.worst(), forecast.unbounded(), forecast.clientSees(), forecast.how(),
+				forecast.evidence(), forecast.recording(),
 				forecast.runs()
 					.stream()
-					.map((run) -> new Outage.Run(run.client(), run.outageSeconds(), run.lostWrites(), run.saw()))
+					.map((run) -> new OutageView.Run(run.client(), run.outageSeconds(), run.lostWrites(), run.saw()))
 					.toList(),
 				forecast.lanes()
 					.stream()
-					.map((lane) -> new Outage.Expected(lane.client(), lane.lane().toString()))
+					.map((lane) -> new OutageView.Expected(lane.client(), lane.lane().toString()))
 					.toList(),
-				new Outage.Figures(figures.boundSeconds(), figures.usually(), figures.atMost(), figures.range()),
+				new OutageView.Figures(figures.boundSeconds(), figures.usually(), figures.atMost(), figures.range()),
 				forecast.waitsForRewind());
 	}
 

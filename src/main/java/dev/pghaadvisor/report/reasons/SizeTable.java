@@ -10,8 +10,8 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.Rebuild;
 import dev.pghaadvisor.plan.Restore;
 import dev.pghaadvisor.plan.shape.Footprint;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.report.failures.SurvivalClaims;
 import dev.pghaadvisor.report.machines.Orders;
 import dev.pghaadvisor.report.view.ReportView;
@@ -121,7 +121,7 @@ public final class SizeTable {
 	}
 
 	private static Message name(Assessment size) {
-		Nodes nodes = size.shape().nodes();
+		Topology nodes = size.shape().nodes();
 		return (size.plan().advice().given().isPresent() && nodes.equals(size.plan().shape().nodes()))
 				? Message.of("size.own-layout")
 				: Message.of("size.hosts", nodes.databases(), nodes.hosts() - nodes.databases());

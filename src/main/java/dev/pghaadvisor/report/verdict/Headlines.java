@@ -5,9 +5,9 @@ import java.util.Set;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,7 @@ public final class Headlines {
 	}
 
 	private static Message machines(Shape shape) {
-		Nodes nodes = shape.nodes();
+		Topology nodes = shape.nodes();
 		if (nodes.hasWitness() && nodes.roles().contains(Set.of(Role.ETCD))) {
 			return Message.of(shape.extraBackupHost() ? "headline.witness-and-backups" : "headline.witness",
 					nodes.hosts() - 1);
@@ -88,7 +88,7 @@ public final class Headlines {
 	}
 
 	private static Message programs(Shape shape) {
-		Nodes nodes = shape.nodes();
+		Topology nodes = shape.nodes();
 		boolean vip = shape.entry() == ClientAccess.KEEPALIVED;
 		if (shape.preset().isEmpty()) {
 			return Message.of(vip ? "summary.hosts-with-keepalived" : "summary.hosts", nodes.databases())
@@ -102,7 +102,7 @@ public final class Headlines {
 		return Message.of(vip ? key + ".keepalived" : key);
 	}
 
-	private static String presetHosts(Nodes nodes) {
+	private static String presetHosts(Topology nodes) {
 		if (nodes.hasWitness()) {
 			return (nodes.databases() == 2) ? "summary.two-and-witness" : "summary.four-and-witness";
 		}

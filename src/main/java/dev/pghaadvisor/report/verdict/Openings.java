@@ -9,9 +9,9 @@ import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.shape.ClientAccess;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.report.reasons.Arguments;
 import dev.pghaadvisor.report.reasons.Rivals;
 import dev.pghaadvisor.report.view.Opening;
@@ -137,7 +137,7 @@ public final class Openings {
 
 	private static List<Message> setup(ClusterPlan plan) {
 		Shape shape = plan.shape();
-		Nodes nodes = shape.nodes();
+		Topology nodes = shape.nodes();
 		Optional<OtherSite> other = OtherSite.of(plan);
 		int proxies = nodes.dedicated(Role.HAPROXY);
 		int voters = nodes.hosts() - nodes.databases() - proxies;

@@ -285,7 +285,7 @@ public record ReportView(@Nullable String design, Message headline, Message summ
 	 */
 	public record Side(String design, Message title, boolean recommended, int hosts, List<Message> parts,
 			Message vipHolder, List<Message> survives, List<Message> doesNotSurvive, List<Message> gains,
-			List<Outage> forecasts, List<Message> measured, Message whose) {
+			List<OutageView> forecasts, List<Message> measured, Message whose) {
 
 		public Side {
 			measured = List.copyOf(measured);

@@ -20,7 +20,7 @@ import dev.pghaadvisor.review.edit.Change;
 import dev.pghaadvisor.review.edit.Edit;
 import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.review.path.Link;
-import dev.pghaadvisor.review.path.Member;
+import dev.pghaadvisor.review.path.ReviewedMember;
 
 /** Checks PostgreSQL's access rules. */
 final class AccessChecks {
@@ -93,9 +93,10 @@ final class AccessChecks {
 
 	private static void replication(Setup setup, Verdict verdict) {
 		List<Rules> lists = lists(setup, verdict);
-		List<Member> members = verdict.wiring().members();
+		List<ReviewedMember> members = verdict.wiring().members();
 		Set<String> refused = verdict
-			.follow((link) -> HbaCorrections.replication(setup, link, members.stream().map(Member::address).toList()))
+			.follow((link) -> HbaCorrections.replication(setup, link,
+					members.stream().map(ReviewedMember::address).toList()))
 			.stream()
 			.map(Link::from)
 			.collect(Collectors.toSet());

@@ -2,9 +2,9 @@ package dev.pghaadvisor.review.check;
 
 import java.util.function.BiConsumer;
 
+import dev.pghaadvisor.review.config.ConfigTopic;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Setup;
-import dev.pghaadvisor.review.config.Topic;
 import dev.pghaadvisor.review.path.Link;
 import dev.pghaadvisor.review.path.Wiring;
 import dev.pghaadvisor.text.Message;
@@ -19,8 +19,8 @@ import dev.pghaadvisor.text.Message;
  * @param topic the kind of file without which it can't tell
  * @param source the URL that documents the behaviour
  */
-public record ConfigCheck(String id, Severity severity, Impact impact, Remedy remedy, Topic topic, String source,
-		BiConsumer<Setup, Verdict> test) {
+public record ConfigCheck(String id, Severity severity, Impact impact, CorrectionMethod remedy, ConfigTopic topic,
+		String source, BiConsumer<Setup, Verdict> test) {
 
 	public Verdict run(Setup setup, Wiring wiring) {
 		Verdict verdict = new Verdict(this, wiring);

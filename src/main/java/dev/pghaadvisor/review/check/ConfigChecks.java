@@ -8,8 +8,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.pghaadvisor.review.config.ConfigTopic;
 import dev.pghaadvisor.review.config.Setup;
-import dev.pghaadvisor.review.config.Topic;
 import dev.pghaadvisor.review.paste.Resources;
 
 /** All checks, in the order of {@code review/checks.txt}. */
@@ -26,8 +26,9 @@ public final class ConfigChecks {
 		.lines()
 		.filter((line) -> !line.startsWith("#"))
 		.map((line) -> line.split(" +"))
-		.map((row) -> new ConfigCheck(row[0], Severity.valueOf(row[1]), Impact.valueOf(row[2]), Remedy.valueOf(row[3]),
-				Topic.valueOf(row[4]), row[5], Objects.requireNonNull(TESTS.get(row[0]), row[0])))
+		.map((row) -> new ConfigCheck(row[0], Severity.valueOf(row[1]), Impact.valueOf(row[2]),
+				CorrectionMethod.valueOf(row[3]), ConfigTopic.valueOf(row[4]), row[5],
+				Objects.requireNonNull(TESTS.get(row[0]), row[0])))
 		.toList();
 
 	private ConfigChecks() {

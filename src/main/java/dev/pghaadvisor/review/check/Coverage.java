@@ -3,8 +3,8 @@ package dev.pghaadvisor.review.check;
 import java.util.Set;
 
 import dev.pghaadvisor.review.config.Companions;
+import dev.pghaadvisor.review.config.ConfigTopic;
 import dev.pghaadvisor.review.config.Setup;
-import dev.pghaadvisor.review.config.Topic;
 import dev.pghaadvisor.review.paste.Passage;
 
 /** Decides whether a check concerns a cluster, and which unread files leave it open. */
@@ -20,11 +20,11 @@ final class Coverage {
 
 	static boolean isOverridden(ConfigCheck check, Setup setup) {
 		String id = check.id();
-		Set<Topic> unread = setup.companions().unread();
-		return (OVERRIDABLE.contains(id) && unread.contains(Topic.VARIABLES))
+		Set<ConfigTopic> unread = setup.companions().unread();
+		return (OVERRIDABLE.contains(id) && unread.contains(ConfigTopic.VARIABLES))
 				|| (Set.of("hba-absent", "backup-missing").contains(id) && unread.contains(check.topic()))
-				|| (id.equals("hba-absent") && unread.contains(Topic.PATRONI))
-				|| (id.equals("vip-not-tied-to-leader") && unread.contains(Topic.HAPROXY));
+				|| (id.equals("hba-absent") && unread.contains(ConfigTopic.PATRONI))
+				|| (id.equals("vip-not-tied-to-leader") && unread.contains(ConfigTopic.HAPROXY));
 	}
 
 	/**

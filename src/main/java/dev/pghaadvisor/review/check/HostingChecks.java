@@ -10,7 +10,7 @@ import dev.pghaadvisor.review.config.IniFile;
 import dev.pghaadvisor.review.config.MemberList;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.PatroniFile;
-import dev.pghaadvisor.review.config.Service;
+import dev.pghaadvisor.review.config.ProcessEnvironment;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.paste.Passage;
 
@@ -58,7 +58,7 @@ final class HostingChecks {
 	}
 
 	private static void image(Setup setup, Verdict verdict) {
-		for (Service service : verdict.about(setup.containers())) {
+		for (ProcessEnvironment service : verdict.about(setup.containers())) {
 			Entry image = service.definition().at("image");
 			if (image.word().matches("(docker.io/)?(library/)?postgres(:.*)?") && service.command().isEmpty()
 					&& !service.definition().at("build").isSet()) {
@@ -102,7 +102,7 @@ final class HostingChecks {
 		for (PatroniFile file : verdict.given(setup.patroni(), Need.PATRONI)) {
 			Entry data = file.at("postgresql/data_dir");
 			String path = data.text() + "/";
-			Service service = file.container().orElse(null);
+			ProcessEnvironment service = file.container().orElse(null);
 			if (service == null) {
 				if (verdict.given(data.isSet(), Need.WHOLE_PATRONI) && path.matches("/(tmp|run|dev/shm)/.*")) {
 					verdict.found(data.line(), "data_dir: <a folder on a lasting disk>");

@@ -12,7 +12,7 @@ import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Setup;
 import dev.pghaadvisor.review.config.Shared;
 import dev.pghaadvisor.review.paste.Line;
-import dev.pghaadvisor.review.path.Member;
+import dev.pghaadvisor.review.path.ReviewedMember;
 
 /** Checks what {@code patronictl list} shows. */
 final class StateChecks {
@@ -46,7 +46,7 @@ final class StateChecks {
 			.members()
 			.stream()
 			.filter((one) -> !one.promotable())
-			.map(Member::name)
+			.map(ReviewedMember::name)
 			.toList();
 		List<MemberList.Row> able = list.orElseThrow()
 			.replicas()

@@ -80,7 +80,7 @@ public record CheckScript(Tests tests, Line line, String role, List<Line> code) 
 			.map((line) -> withConstants(line, code))
 			.orElse(Line.NONE);
 		Line first = code.get(0);
-		text = Service.expand(text, constants(code));
+		text = ProcessEnvironment.expand(text, constants(code));
 		List<Line> roles = code.stream().filter((line) -> ROLE.matcher(command(line)).find()).toList();
 		if (text.contains("on_role_change") && !roles.isEmpty()) {
 			return new CheckScript(Tests.CALLBACK, roles.get(0), role(text), code);
@@ -136,7 +136,7 @@ public record CheckScript(Tests tests, Line line, String role, List<Line> code) 
 		code.stream().limit(Upload.MAX_FILES).forEach((line) -> {
 			Matcher constant = CONSTANT.matcher(command(line));
 			if (constant.matches()) {
-				all.merge(constant.group(1), Entry.of(line, Service.expand(constant.group(3), all)),
+				all.merge(constant.group(1), Entry.of(line, ProcessEnvironment.expand(constant.group(3), all)),
 						(earlier, later) -> Entry.ABSENT);
 			}
 		});
@@ -147,7 +147,7 @@ public record CheckScript(Tests tests, Line line, String role, List<Line> code) 
 	private static Line withConstants(Line request, List<Line> code) {
 		String[] parts = request.text().split("(?<=\\b(?:curl|wget)\\b)", 2);
 		return (parts.length < 2 || !parts[1].contains("$")) ? request
-				: request.with(parts[0] + Service.expand(parts[1], constants(code)));
+				: request.with(parts[0] + ProcessEnvironment.expand(parts[1], constants(code)));
 	}
 
 	private static String command(Line line) {
@@ -161,7 +161,7 @@ public record CheckScript(Tests tests, Line line, String role, List<Line> code) 
 	}
 
 	public String text(Line... lines) {
-		return Service.expand(Stream.of(lines)
+		return ProcessEnvironment.expand(Stream.of(lines)
 			.map(CheckScript::command)
 			.filter((command) -> !CONSTANT.matcher(command).matches())
 			.collect(Collectors.joining("\n")), constants(this.code));

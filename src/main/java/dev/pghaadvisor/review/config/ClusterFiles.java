@@ -25,7 +25,7 @@ import dev.pghaadvisor.review.paste.Passage;
  * another one has, shared settings without timers, and pasted pg_hba lines without a
  * local rule.
  */
-record ClusterFiles(List<PatroniFile> patroni, List<Part> parts) {
+record ClusterFiles(List<PatroniFile> patroni, List<ParsedPassage> parts) {
 
 	private static final Pattern BLOCKS = Pattern
 		.compile("(pause|synchronous_mode_strict) (on|true|yes)|maximum_lag_on_failover 0");
@@ -37,24 +37,24 @@ record ClusterFiles(List<PatroniFile> patroni, List<Part> parts) {
 			.toList();
 	}
 
-	Setup setup(Versions stated, Set<Topic> unread, Map<Line, String> damaged, Collection<DcsSetting> changed) {
+	Setup setup(Versions stated, Set<ConfigTopic> unread, Map<Line, String> damaged, Collection<DcsSetting> changed) {
 		List<VrrpInstance> vrrp = new ArrayList<>();
 		List<Passage> keepalived = passages(Passage.Kind.KEEPALIVED);
-		List<Part> scripts = Part.holding(this.parts, CheckScript.class);
+		List<ParsedPassage> scripts = ParsedPassage.holding(this.parts, CheckScript.class);
 		for (int file = 0; file < keepalived.size(); file++) {
 			Passage config = keepalived.get(file);
 			vrrp.addAll(VrrpInstance.parse(config, file, (command) -> scriptFor(scripts, command, config),
 					all(HaproxyFile.class)));
 		}
-		Set<String> variables = all(Service.class).stream()
+		Set<String> variables = all(ProcessEnvironment.class).stream()
 			.flatMap((service) -> service.variables().keySet().stream())
 			.filter((name) -> name.startsWith("PATRONI_"))
 			.collect(Collectors.toSet());
 		Companions companions = new Companions(all(Companions.HbaFile.class), all(IniFile.class), all(VipManager.class),
 				unread, damaged,
 				this.parts.stream()
-					.filter((part) -> !(part.value() instanceof Service) || part.passage().isEnvironment())
-					.map(Part::passage)
+					.filter((part) -> !(part.value() instanceof ProcessEnvironment) || part.passage().isEnvironment())
+					.map(ParsedPassage::passage)
 					.distinct()
 					.toList());
 		return new Setup(this.patroni, shared(changed), last(all(MemberList.class)), all(EtcdFile.class), voters(),
@@ -63,7 +63,7 @@ record ClusterFiles(List<PatroniFile> patroni, List<Part> parts) {
 	}
 
 	private <T> List<T> all(Class<T> type) {
-		return Part.values(this.parts, type);
+		return ParsedPassage.values(this.parts, type);
 	}
 
 	private List<Passage> passages(Passage.Kind kind) {
@@ -121,7 +121,7 @@ record ClusterFiles(List<PatroniFile> patroni, List<Part> parts) {
 			Pattern tag = Pattern.compile("(?:^|/" + program + ":v?)(\\d{1,3}(?:[.]\\d{1,3}){1,2})(?![\\d,])");
 			Optional<MatchResult> shown = Stream
 				.concat(companions.state(program).stream().map(Entry::text),
-						all(Service.class).stream()
+						all(ProcessEnvironment.class).stream()
 							.filter((service) -> program.equals("etcd"))
 							.map((service) -> "/" + service.definition().at("image").text()))
 				.flatMap((text) -> tag.matcher(text).results())
@@ -137,7 +137,7 @@ record ClusterFiles(List<PatroniFile> patroni, List<Part> parts) {
 	}
 
 	/** Finds a script by its name. A single script without a name fits any command. */
-	private static Optional<CheckScript> scriptFor(List<Part> scripts, String command, Passage config) {
+	private static Optional<CheckScript> scriptFor(List<ParsedPassage> scripts, String command, Passage config) {
 		String name = command.replaceFirst("^\\S{0,20}sh ", "").split(" ", 2)[0];
 		String file = name.substring(name.lastIndexOf('/') + 1);
 		return scripts.stream()

@@ -31,19 +31,19 @@ final class Clusters {
 
 	private static final int MOST = 8;
 
-	private final List<Part> parts;
+	private final List<ParsedPassage> parts;
 
 	private final List<List<PatroniFile>> groups = new ArrayList<>();
 
 	/** The hosts of each group's members and DCS. */
 	private final List<Set<String>> hosts;
 
-	Clusters(List<Part> parts) {
+	Clusters(List<ParsedPassage> parts) {
 		this.parts = parts;
 		List<PatroniFile> files = PatroniVariables.members(parts);
 		List<Set<Address>> listed = Stream
-			.concat(Part.values(parts, HaproxyFile.class).stream().flatMap((file) -> file.writes().stream()),
-					Part.values(parts, MemberList.class).stream())
+			.concat(ParsedPassage.values(parts, HaproxyFile.class).stream().flatMap((file) -> file.writes().stream()),
+					ParsedPassage.values(parts, MemberList.class).stream())
 			.limit(Upload.MAX_FILES)
 			.map(Clusters::endpoints)
 			.toList();
@@ -140,25 +140,26 @@ final class Clusters {
 	}
 
 	/** The files and outputs that could be from several clusters. */
-	List<Part> unassigned() {
+	List<ParsedPassage> unassigned() {
 		return this.parts.stream().filter(this::isAmbiguous).toList();
 	}
 
-	private boolean isAmbiguous(Part part) {
+	private boolean isAmbiguous(ParsedPassage part) {
 		return (part.value() instanceof Shared || part.value() instanceof MemberList) ? owners(part).size() > 1
 				: byPort(part).size() > 1;
 	}
 
 	/** One HAProxy can serve several clusters. */
-	private Optional<Part> share(Part part, int group) {
+	private Optional<ParsedPassage> share(ParsedPassage part, int group) {
 		if (part.value() instanceof HaproxyFile file) {
 			boolean nearest = owners(part).contains(group);
 			List<Proxy> own = file.proxies().stream().filter((proxy) -> {
 				List<Integer> named = byAddress(proxy);
 				return named.isEmpty() ? nearest : named.contains(group);
 			}).toList();
-			return own.stream().allMatch((proxy) -> proxy.servers().isEmpty()) ? Optional.empty() : Optional
-				.of(new Part(part.passage(), HaproxyFile.of(file.global(), own, file.dangling(), file.fragment())));
+			return own.stream().allMatch((proxy) -> proxy.servers().isEmpty()) ? Optional.empty()
+					: Optional.of(new ParsedPassage(part.passage(),
+							HaproxyFile.of(file.global(), own, file.dangling(), file.fragment())));
 		}
 		return Optional.of(part).filter((one) -> !isAmbiguous(one) && owners(one).contains(group));
 	}
@@ -178,7 +179,7 @@ final class Clusters {
 	}
 
 	/** A check or a pooler on a shared host names its cluster by a port. */
-	private List<Integer> byPort(Part part) {
+	private List<Integer> byPort(ParsedPassage part) {
 		if (part.value() instanceof CheckScript || part.value() instanceof PgBouncerFile
 				|| part.passage().kind() == Passage.Kind.KEEPALIVED) {
 			List<Set<String>> ports = this.groups.stream()
@@ -195,7 +196,7 @@ final class Clusters {
 		return List.of();
 	}
 
-	private List<Integer> owners(Part part) {
+	private List<Integer> owners(ParsedPassage part) {
 		Object value = part.value();
 		Line first = part.passage().first();
 		List<Integer> named = (value instanceof Shared shared)

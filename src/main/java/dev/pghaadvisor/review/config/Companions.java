@@ -17,7 +17,7 @@ import dev.pghaadvisor.review.paste.Passage;
  * @param damaged the lines that a program refuses for their white space, each with its
  * repair
  */
-public record Companions(List<HbaFile> hba, List<IniFile> ini, List<VipManager> vipManagers, Set<Topic> unread,
+public record Companions(List<HbaFile> hba, List<IniFile> ini, List<VipManager> vipManagers, Set<ConfigTopic> unread,
 		Map<Line, String> damaged, List<Passage> passages) {
 
 	/** A pg_hba.conf, in the form of Patroni's list. */

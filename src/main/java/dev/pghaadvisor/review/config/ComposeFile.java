@@ -34,7 +34,7 @@ final class ComposeFile {
 
 	private final Entry services;
 
-	private final List<Part> environments;
+	private final List<ParsedPassage> environments;
 
 	private final Set<Line> used = new HashSet<>();
 
@@ -43,14 +43,14 @@ final class ComposeFile {
 	/**
 	 * @param environments the files of variables that were sent
 	 */
-	ComposeFile(Passage passage, Entry root, List<Part> environments) {
+	ComposeFile(Passage passage, Entry root, List<ParsedPassage> environments) {
 		passage.code().forEach((line) -> this.lines.put(line.number(), line));
 		this.services = root.at("services").or(root);
 		this.environments = environments;
 		this.defaults = environment(".env").orElse(Map.of());
 	}
 
-	List<Service> services() {
+	List<ProcessEnvironment> services() {
 		if (this.services.map().size() > Upload.MAX_FILES) {
 			throw UnreadableInputException.tooManyFiles();
 		}
@@ -58,11 +58,11 @@ final class ComposeFile {
 	}
 
 	/** Returns whether a file of variables only counts through these services. */
-	boolean includes(Part part) {
+	boolean includes(ParsedPassage part) {
 		return this.used.contains(part.passage().first());
 	}
 
-	private Service service(String name, Entry own) {
+	private ProcessEnvironment service(String name, Entry own) {
 		Entry extended = own.at("extends/file").isSet() ? Entry.ABSENT : this.services.map()
 			.getOrDefault(own.at("extends/service").or(own.at("extends")).text(), Entry.ABSENT);
 		boolean incomplete = own.at("extends").isSet() && (!extended.isSet() || extended.at("extends").isSet());
@@ -81,9 +81,9 @@ final class ComposeFile {
 			environment.map()
 				.entrySet()
 				.stream()
-				.limit(Service.MOST_SETTINGS)
+				.limit(ProcessEnvironment.MOST_SETTINGS)
 				.forEach((one) -> put(variables, one.getValue().line(), one.getKey(), one.getValue().text()));
-			environment.list().stream().limit(Service.MOST_SETTINGS).forEach((item) -> {
+			environment.list().stream().limit(ProcessEnvironment.MOST_SETTINGS).forEach((item) -> {
 				String[] pair = item.text().substring(0, Math.min(item.text().length(), LONGEST_VALUE)).split("=", 2);
 				put(variables, item.line(), pair[0], (pair.length == 2) ? pair[1] : "");
 			});
@@ -91,7 +91,7 @@ final class ComposeFile {
 		List<Line> command = Stream.of("entrypoint", "command")
 			.flatMap((key) -> flags(own.at(key).or(extended.at(key))))
 			.toList();
-		return new Service(own.line().with(name + ":"), name, variables, command, own, incomplete);
+		return new ProcessEnvironment(own.line().with(name + ":"), name, variables, command, own, incomplete);
 	}
 
 	/** A variable without a value comes from the shell that runs Compose. */
@@ -99,7 +99,8 @@ final class ComposeFile {
 		// A line in brackets holds other variables too.
 		Line own = (value.length() < LONGEST_VALUE && (line.text().contains("[") || line.text().contains(" {")))
 				? line.with(name + "=" + value) : line;
-		variables.put(name, Entry.of(own, Service.expand(value.isEmpty() ? "${" + name + "}" : value, this.defaults)));
+		variables.put(name,
+				Entry.of(own, ProcessEnvironment.expand(value.isEmpty() ? "${" + name + "}" : value, this.defaults)));
 	}
 
 	private Stream<Line> flags(Entry command) {
@@ -119,14 +120,14 @@ final class ComposeFile {
 					.filter((line) -> name.matcher(line.text()).find())
 					.findFirst()
 					.orElse(command.line())
-					.with(Service.expand(flag, this.defaults));
+					.with(ProcessEnvironment.expand(flag, this.defaults));
 			});
 	}
 
 	private Optional<Map<String, Entry>> environment(String path) {
-		Optional<Part> file = Part.named(this.environments, path);
+		Optional<ParsedPassage> file = ParsedPassage.named(this.environments, path);
 		file.ifPresent((part) -> this.used.add(part.passage().first()));
-		return file.map((part) -> ((Service) part.value()).variables());
+		return file.map((part) -> ((ProcessEnvironment) part.value()).variables());
 	}
 
 }

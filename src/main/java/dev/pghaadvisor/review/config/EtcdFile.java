@@ -15,17 +15,17 @@ import dev.pghaadvisor.review.paste.YamlKeys;
  *
  * @param settings the settings by the name of their flag
  */
-public record EtcdFile(Entry settings, boolean fragment, boolean yaml, Optional<Service> container) {
+public record EtcdFile(Entry settings, boolean fragment, boolean yaml, Optional<ProcessEnvironment> container) {
 
 	private static final Pattern FLAG = Pattern
 		.compile("(?<!\\S)--?([a-z][a-z0-9-]{2,60})(?:[= ] {0,9}(?:\"([^\"]*)\"|'([^']*)'|([^\\s\\\\-][^\\s\\\\]*)))?");
 
 	/** Reads a container's variables and command line. */
-	static EtcdFile of(Service service) {
+	static EtcdFile of(ProcessEnvironment service) {
 		return new EtcdFile(settings(service, service.command()), service.incomplete(), false, Optional.of(service));
 	}
 
-	private static Entry settings(Service service, List<Line> command) {
+	private static Entry settings(ProcessEnvironment service, List<Line> command) {
 		Map<String, Entry> settings = service.options("ETCD_");
 		command.forEach((line) -> read(line, settings));
 		return Entry.of(service.line(), settings);
@@ -34,7 +34,7 @@ public record EtcdFile(Entry settings, boolean fragment, boolean yaml, Optional<
 	private static void read(Line line, Map<String, Entry> settings) {
 		FLAG.matcher(line.text())
 			.results()
-			.forEach((found) -> settings.put(found.group(1), Service.value(line, found, "true")));
+			.forEach((found) -> settings.put(found.group(1), ProcessEnvironment.value(line, found, "true")));
 		// The hidden end of a command can hold more flags.
 		if (line.isCut() && line.text().contains("--")
 				&& !line.text().strip().matches("--initial-cluster-token\\W+hidden\\W+")) {
@@ -42,7 +42,7 @@ public record EtcdFile(Entry settings, boolean fragment, boolean yaml, Optional<
 		}
 	}
 
-	static EtcdFile parse(Passage passage, Service service) {
+	static EtcdFile parse(Passage passage, ProcessEnvironment service) {
 		List<Line> command = passage.code()
 			.stream()
 			.filter((line) -> !line.text().matches("Exec(StartP|Stop|Reload).*"))

@@ -46,7 +46,7 @@ public record HbaLine(Line line, String type, List<String> databases, List<Strin
 			return !file.fragment();
 		}
 		return !setup.companions().isExcerpt(rules) && (rules != file.at("bootstrap/pg_hba")
-				|| (!file.fragment() && !setup.companions().unread().contains(Topic.HBA)));
+				|| (!file.fragment() && !setup.companions().unread().contains(ConfigTopic.HBA)));
 	}
 
 	private static Optional<HbaLine> parse(Entry entry) {

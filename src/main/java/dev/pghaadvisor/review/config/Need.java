@@ -17,7 +17,7 @@ public enum Need implements Named {
 
 	/** What is lacking instead, if the file that this asks for was sent. */
 	public Need given(Setup setup) {
-		boolean broken = setup.companions().unread().contains(Topic.PATRONI);
+		boolean broken = setup.companions().unread().contains(ConfigTopic.PATRONI);
 		return switch (this) {
 			case PATRONI, WHOLE_PATRONI -> broken ? UNREAD : unless(setup.patroni(), PatroniFile::isWhole, SETTING);
 			case ALL_PATRONI -> broken ? UNREAD : this;

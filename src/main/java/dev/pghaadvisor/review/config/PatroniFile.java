@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *
  * @param container the Compose service that runs the member
  */
-public record PatroniFile(Entry root, boolean fragment, Optional<Service> container) {
+public record PatroniFile(Entry root, boolean fragment, Optional<ProcessEnvironment> container) {
 
 	private static final List<String> OTHER_STORES = List.of("Consul", "ZooKeeper", "Exhibitor", "Kubernetes", "Raft");
 

@@ -41,17 +41,17 @@ final class PatroniVariables {
 	}
 
 	/** One file for each member. Several containers can share a file. */
-	static List<PatroniFile> members(List<Part> parts) {
-		List<Part> files = Part.holding(parts, PatroniFile.class);
-		List<Service> services = Part.values(parts, Service.class)
+	static List<PatroniFile> members(List<ParsedPassage> parts) {
+		List<ParsedPassage> files = ParsedPassage.holding(parts, PatroniFile.class);
+		List<ProcessEnvironment> services = ParsedPassage.values(parts, ProcessEnvironment.class)
 			.stream()
 			.filter((service) -> isMember(service, files))
 			.toList();
 		Map<Line, PatroniFile> unused = new LinkedHashMap<>();
-		List<PatroniFile> all = Part.values(files, PatroniFile.class);
+		List<PatroniFile> all = ParsedPassage.values(files, PatroniFile.class);
 		all.forEach((file) -> unused.put(file.root().line(), file));
 		List<PatroniFile> members = new ArrayList<>();
-		for (Service service : services) {
+		for (ProcessEnvironment service : services) {
 			Optional<PatroniFile> file = mounted(service, files).or(() -> named(service, all))
 				.or(() -> likely(service,
 						all.stream()
@@ -64,14 +64,16 @@ final class PatroniVariables {
 			members.add(applied(file.orElse(new PatroniFile(Entry.of(service.line(), ""), true)), service));
 		}
 		members.addAll(0, unused.values());
-		Part.values(parts.stream().filter((part) -> part.passage().isPatronisEnvironment()).toList(), Service.class)
+		ParsedPassage
+			.values(parts.stream().filter((part) -> part.passage().isPatronisEnvironment()).toList(),
+					ProcessEnvironment.class)
 			.stream()
 			.filter((service) -> !isMember(service, files) && !settings(service).isEmpty())
 			.forEach((service) -> applyToNearest(members, service));
 		return members;
 	}
 
-	static boolean isMember(Service service, List<Part> files) {
+	static boolean isMember(ProcessEnvironment service, List<ParsedPassage> files) {
 		if (service.name().isEmpty() || service.variable("PATRONI_NAME").isSet()) {
 			return service.variable("PATRONI_NAME").isSet();
 		}
@@ -84,35 +86,35 @@ final class PatroniVariables {
 						|| settings(service).keySet()
 							.stream()
 							.anyMatch((path) -> path.matches(".*/(listen|connect_address|data_dir|hosts?)"))
-						|| Part.values(files, PatroniFile.class)
+						|| ParsedPassage.values(files, PatroniFile.class)
 							.stream()
 							.anyMatch((file) -> service.isCalled(file.at("name").text())));
 	}
 
-	private static Stream<String> namedFiles(Service service) {
+	private static Stream<String> namedFiles(ProcessEnvironment service) {
 		return Stream.concat(service.mounts().values().stream(), service.command().stream().map(Line::text))
 			.flatMap((text) -> YAML_FILE.matcher(text).results())
 			.map(MatchResult::group)
 			.limit(8);
 	}
 
-	private static Optional<PatroniFile> mounted(Service service, List<Part> files) {
+	private static Optional<PatroniFile> mounted(ProcessEnvironment service, List<ParsedPassage> files) {
 		Line inline = inline(service).line();
 		return files.stream()
 			.filter((file) -> file.passage().first().file().equals(inline.file())
 					&& file.passage().first().number() > inline.number())
 			.findFirst()
-			.or(() -> namedFiles(service).flatMap((path) -> Part.named(files, path).stream()).findFirst())
+			.or(() -> namedFiles(service).flatMap((path) -> ParsedPassage.named(files, path).stream()).findFirst())
 			.map((part) -> (PatroniFile) part.value());
 	}
 
 	/** The variable that holds a whole file. */
-	static Entry inline(Service service) {
+	static Entry inline(ProcessEnvironment service) {
 		return service.variable("PATRONI_CONFIGURATION").or(service.variable("SPILO_CONFIGURATION"));
 	}
 
 	/** The file with the service's name, or else with its address. */
-	private static Optional<PatroniFile> named(Service service, List<PatroniFile> files) {
+	private static Optional<PatroniFile> named(ProcessEnvironment service, List<PatroniFile> files) {
 		return files.stream()
 			.filter((file) -> service.isCalled(file.at("name").text()))
 			.findFirst()
@@ -122,20 +124,20 @@ final class PatroniVariables {
 	}
 
 	/** Such a file only suits one container. */
-	private static boolean hasOwnAddress(PatroniFile file, Service service) {
+	private static boolean hasOwnAddress(PatroniFile file, ProcessEnvironment service) {
 		return file.address().isKnown() && !service.variable("PATRONI_POSTGRESQL_CONNECT_ADDRESS").isSet()
 				&& !service.variable("PATRONI_RESTAPI_CONNECT_ADDRESS").isSet();
 	}
 
 	/** Returns whether nothing says which of several members' files a service runs. */
-	static boolean isUnpaired(Service service, List<Part> parts) {
-		List<PatroniFile> files = Part.values(parts, PatroniFile.class);
+	static boolean isUnpaired(ProcessEnvironment service, List<ParsedPassage> parts) {
+		List<PatroniFile> files = ParsedPassage.values(parts, PatroniFile.class);
 		return mounted(service, parts).or(() -> named(service, files)).isEmpty() && files.stream()
 			.filter((file) -> !file.at("name").isSet() && hasOwnAddress(file, service))
 			.count() > 1;
 	}
 
-	private static Optional<PatroniFile> likely(Service service, List<PatroniFile> candidates, int files,
+	private static Optional<PatroniFile> likely(ProcessEnvironment service, List<PatroniFile> candidates, int files,
 			int services) {
 		boolean shared = files == 1 && (services == 1 || (service.variable("PATRONI_NAME").isSet()
 				&& namedFiles(service).noneMatch((path) -> path.matches(".*\\d.*"))));
@@ -144,7 +146,7 @@ final class PatroniVariables {
 			.max(Comparator.comparing((file) -> service.line().closeness(file.root().line())));
 	}
 
-	private static void applyToNearest(List<PatroniFile> members, Service service) {
+	private static void applyToNearest(List<PatroniFile> members, ProcessEnvironment service) {
 		if (members.isEmpty()) {
 			members.add(new PatroniFile(Entry.of(service.line().keyOnly(), ""), true));
 		}
@@ -163,12 +165,13 @@ final class PatroniVariables {
 		}
 	}
 
-	private static PatroniFile applied(PatroniFile file, Service service) {
+	private static PatroniFile applied(PatroniFile file, ProcessEnvironment service) {
 		Entry root = file.root();
 		for (String path : FILLED_IN) {
 			Entry written = root.at(path);
 			if (written.text().contains("$")) {
-				root = root.with(path, Entry.of(written.line(), Service.expand(written.text(), service.variables())));
+				root = root.with(path,
+						Entry.of(written.line(), ProcessEnvironment.expand(written.text(), service.variables())));
 			}
 		}
 		for (Map.Entry<String, Entry> setting : settings(service).entrySet()) {
@@ -182,7 +185,7 @@ final class PatroniVariables {
 				service.name().isEmpty() ? file.container() : Optional.of(service));
 	}
 
-	private static Map<String, Entry> settings(Service service) {
+	private static Map<String, Entry> settings(ProcessEnvironment service) {
 		Map<String, Entry> settings = new LinkedHashMap<>();
 		boolean spilo = service.runs("spilo");
 		service.variables().forEach((variable, value) -> {

@@ -35,7 +35,7 @@ public record PgBouncerFile(Entry settings, Map<String, Entry> databases, boolea
 	}
 
 	/** The common images take auth_type from a variable, and listen on every address. */
-	static Optional<PgBouncerFile> of(Service service) {
+	static Optional<PgBouncerFile> of(ProcessEnvironment service) {
 		Entry type = service.variable("PGBOUNCER_AUTH_TYPE").or(service.variable("AUTH_TYPE"));
 		return (service.runs("pgbouncer") && type.isSet()) ? Optional.of(new PgBouncerFile(
 				Entry.of(service.line(), Map.of("auth_type", type, "listen_addr", Entry.of(service.line(), "*"))),

@@ -138,7 +138,7 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 	}
 
 	/** The Compose services that run the members. */
-	public List<Service> containers() {
+	public List<ProcessEnvironment> containers() {
 		return this.patroni.stream().flatMap((file) -> file.container().stream()).toList();
 	}
 
@@ -235,14 +235,14 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 		long files = this.etcd.stream()
 			.filter((file) -> file.isWhole() || file.container().isPresent())
 			.map((file) -> file.at("initial-advertise-peer-urls").or(file.at("advertise-client-urls")).text() + " "
-					+ file.at("name").text() + file.container().map(Service::name).orElse(""))
+					+ file.at("name").text() + file.container().map(ProcessEnvironment::name).orElse(""))
 			.distinct()
 			.count();
 		int listed = peers.max().orElse(0);
 		int most = (int) Math.max(files, endpoints.max().orElse(0));
 		// A file that couldn't be read might list more.
 		return (listed > 2 && files <= listed) ? listed
-				: this.companions.unread().contains(Topic.ETCD) ? 0 : Math.max(listed, most);
+				: this.companions.unread().contains(ConfigTopic.ETCD) ? 0 : Math.max(listed, most);
 	}
 
 	/**
@@ -276,7 +276,7 @@ public record Setup(List<PatroniFile> patroni, Shared shared, Optional<MemberLis
 
 	/** Returns whether nothing suggests that writes pass through HAProxy. */
 	public boolean isDirect() {
-		return this.haproxy.isEmpty() && !this.companions.unread().contains(Topic.HAPROXY)
+		return this.haproxy.isEmpty() && !this.companions.unread().contains(ConfigTopic.HAPROXY)
 				&& this.vrrp.stream().limit(MOST_MEMBERS).noneMatch((one) -> one.tests(CheckScript.Tests.PROXY));
 	}
 

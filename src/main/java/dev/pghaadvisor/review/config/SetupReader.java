@@ -45,10 +45,10 @@ public final class SetupReader {
 
 	private final List<Message> notes = new ArrayList<>();
 
-	private final List<Part> parts = new ArrayList<>();
+	private final List<ParsedPassage> parts = new ArrayList<>();
 
 	/** Where the first unread file of each topic starts. */
-	private final Map<Topic, Line> unread = new EnumMap<>(Topic.class);
+	private final Map<ConfigTopic, Line> unread = new EnumMap<>(ConfigTopic.class);
 
 	private final Map<Line, String> damaged = new LinkedHashMap<>();
 
@@ -125,7 +125,7 @@ public final class SetupReader {
 			.map((one) -> one.file() + " " + one.kind())
 			.collect(Collectors.toSet());
 		between.stream()
-			.filter((one) -> Topic.of(one)
+			.filter((one) -> ConfigTopic.of(one)
 				.filter((topic) -> known.contains(one.first().file() + " " + topic.name().toLowerCase(Locale.ROOT)))
 				.isEmpty())
 			.forEach(this::missed);
@@ -218,7 +218,7 @@ public final class SetupReader {
 	}
 
 	private String added(Passage passage, Object value, String kind) {
-		this.parts.add(new Part(passage, value));
+		this.parts.add(new ParsedPassage(passage, value));
 		if (this.parts.size() > 2 * Upload.MAX_PARTS) {
 			throw UnreadableInputException.tooManyFiles();
 		}
@@ -231,7 +231,7 @@ public final class SetupReader {
 	}
 
 	private void missed(Passage passage) {
-		Topic.of(passage).ifPresent((topic) -> this.unread.putIfAbsent(topic, passage.first()));
+		ConfigTopic.of(passage).ifPresent((topic) -> this.unread.putIfAbsent(topic, passage.first()));
 	}
 
 	private String note(String key, Line line) {
@@ -300,7 +300,7 @@ public final class SetupReader {
 			.filter((line) -> line.number() <= problem.number()
 					&& line.text().matches("[^\\s:\\]}{-][^:]*|\\s+[.]|[^:#]*+: ++(\"[^\"]*+|'[^']*+)"))
 			.findFirst();
-		this.unread.putIfAbsent(Topic.PATRONI, stray.orElse(problem));
+		this.unread.putIfAbsent(ConfigTopic.PATRONI, stray.orElse(problem));
 		return added(passage, stray.or(() -> assignment).orElse(problem).keyOnly(), "patroni");
 	}
 
@@ -309,7 +309,7 @@ public final class SetupReader {
 	}
 
 	private String environment(Passage passage) {
-		Service service = Service.parse(passage);
+		ProcessEnvironment service = ProcessEnvironment.parse(passage);
 		added(passage, service, "");
 		if (passage.kind() == Passage.Kind.UNIT && (passage.hint().matches(".*patroni[\\w@-]*[.]service[.]d/.*")
 				|| passage.code().stream().anyMatch((line) -> STARTS_PATRONI.matcher(line.text()).lookingAt()))) {
@@ -322,7 +322,7 @@ public final class SetupReader {
 				: note((passage.kind() == Passage.Kind.UNIT) ? "note.unit" : "note.skipped", passage.first());
 	}
 
-	private String program(Passage passage, Service service, EtcdFile etcd) {
+	private String program(Passage passage, ProcessEnvironment service, EtcdFile etcd) {
 		return etcd.isEtcd() ? added(passage, etcd, "etcd")
 				: VipManager.of(Entry.of(service.line(), service.options("VIP_")))
 					.map((manager) -> added(passage, manager, "vip-manager"))
@@ -339,11 +339,11 @@ public final class SetupReader {
 			return skip("note.invalid", passage, reader.lineOf(ex));
 		}
 		ComposeFile file = new ComposeFile(passage, root,
-				Part.holding(this.parts, Service.class)
+				ParsedPassage.holding(this.parts, ProcessEnvironment.class)
 					.stream()
 					.filter((part) -> part.passage().kind() == Passage.Kind.VARIABLES)
 					.toList());
-		List<Service> services = file.services();
+		List<ProcessEnvironment> services = file.services();
 		this.parts.removeIf(file::includes);
 		Stream
 			.concat(services.stream().map(PatroniVariables::inline),
@@ -366,15 +366,15 @@ public final class SetupReader {
 		return "compose";
 	}
 
-	private void service(Passage passage, Service service) {
+	private void service(Passage passage, ProcessEnvironment service) {
 		added(passage, service, "");
-		if (PatroniVariables.isMember(service, Part.holding(this.parts, PatroniFile.class))) {
+		if (PatroniVariables.isMember(service, ParsedPassage.holding(this.parts, PatroniFile.class))) {
 			if (service.incomplete()) {
-				this.unread.putIfAbsent(Topic.VARIABLES, service.line());
+				this.unread.putIfAbsent(ConfigTopic.VARIABLES, service.line());
 				note("note.env-file", service.line());
 			}
-			else if (PatroniVariables.isUnpaired(service, Part.holding(this.parts, PatroniFile.class))) {
-				this.unread.putIfAbsent(Topic.VARIABLES, service.line());
+			else if (PatroniVariables.isUnpaired(service, ParsedPassage.holding(this.parts, PatroniFile.class))) {
+				this.unread.putIfAbsent(ConfigTopic.VARIABLES, service.line());
 				note("note.unpaired", service.line());
 			}
 			return;

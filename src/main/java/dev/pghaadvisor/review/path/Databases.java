@@ -30,13 +30,13 @@ record Databases(Setup setup, Members members, Logins logins) {
 	 *
 	 * @param owner the member whose addresses the file names
 	 */
-	private record Pooler(PgBouncerFile file, Member owner, Listener listener) {
+	private record Pooler(PgBouncerFile file, ReviewedMember owner, Listener listener) {
 	}
 
 	/**
 	 * @param sources the addresses that the connection can come from
 	 */
-	List<Link> reach(Link link, Member member, Address target, List<Address> sources) {
+	List<Link> reach(Link link, ReviewedMember member, Address target, List<Address> sources) {
 		Listener postgresql = member.postgresql(this.setup.vips());
 		Optional<Pooler> pooler = pooler(member);
 		Link pooled = link.as(Program.PGBOUNCER, link.check());
@@ -57,7 +57,7 @@ record Databases(Setup setup, Members members, Logins logins) {
 	}
 
 	/** No file shows the port that applications use, but a pooler is there to be used. */
-	List<Link> reachVip(Link link, Member member, String vip) {
+	List<Link> reachVip(Link link, ReviewedMember member, String vip) {
 		List<Address> anywhere = List.of(Logins.ANYWHERE);
 		List<Link> direct = reach(link, member, new Address(vip, member.postgresql(this.setup.vips()).port()),
 				anywhere);
@@ -67,7 +67,7 @@ record Databases(Setup setup, Members members, Logins logins) {
 			.orElse(direct);
 	}
 
-	private Optional<Pooler> pooler(Member member) {
+	private Optional<Pooler> pooler(ReviewedMember member) {
 		List<PgBouncerFile> files = this.setup.pgbouncer().stream().filter(PgBouncerFile::isWhole).toList();
 		boolean shared = files.size() < this.members.all().size();
 		// A member can also run a pooler for the virtual IP, which isn't on the way to
@@ -78,7 +78,7 @@ record Databases(Setup setup, Members members, Logins logins) {
 				.comparing((PgBouncerFile file) -> owner(file, shared).map((one) -> (one == member) ? 2 : 0).orElse(1))
 				.thenComparing((file) -> file.settings().line().closeness(member.own().root().line())))
 			.map((file) -> {
-				Member owner = shared ? owner(file, true).orElse(member) : member;
+				ReviewedMember owner = shared ? owner(file, true).orElse(member) : member;
 				Entry addresses = file.settings().at("listen_addr");
 				Entry port = file.settings().at("listen_port");
 				// Without listen_addr, PgBouncer only has a socket.
@@ -96,7 +96,7 @@ record Databases(Setup setup, Members members, Logins logins) {
 	 * @param shared whether one file stands for several, and can name its host as the
 	 * target
 	 */
-	private Optional<Member> owner(PgBouncerFile file, boolean shared) {
+	private Optional<ReviewedMember> owner(PgBouncerFile file, boolean shared) {
 		return Stream
 			.concat(Stream.of(file.settings().at("listen_addr")),
 					targets(file).filter((one) -> shared).map((one) -> one.at("host")))
@@ -114,7 +114,7 @@ record Databases(Setup setup, Members members, Logins logins) {
 			.map(Map.Entry::getValue);
 	}
 
-	private List<Link> through(Link first, Pooler pooler, Member member) {
+	private List<Link> through(Link first, Pooler pooler, ReviewedMember member) {
 		Listener postgresql = member.postgresql(this.setup.vips());
 		Entry addresses = pooler.file().settings().at("listen_addr").or(pooler.file().settings());
 		List<Link> links = new ArrayList<>(List.of(first.why().equals("address")
@@ -168,7 +168,7 @@ record Databases(Setup setup, Members members, Logins logins) {
 	}
 
 	/** A socket's name has the port, and its folder must be one of PostgreSQL's. */
-	private Link socket(Link link, Member member, String folder, String port) {
+	private Link socket(Link link, ReviewedMember member, String folder, String port) {
 		Listener postgresql = member.postgresql(this.setup.vips());
 		Entry folders = this.setup.postgresql(member.file(), "parameters/unix_socket_directories");
 		Link reached = postgresql.accept(link,

@@ -54,7 +54,7 @@ final class Dcs {
 
 	private final Map<Server, Link> peers = new IdentityHashMap<>();
 
-	private final Map<Member, List<Link>> clients = new IdentityHashMap<>();
+	private final Map<ReviewedMember, List<Link>> clients = new IdentityHashMap<>();
 
 	/**
 	 * One voter.
@@ -171,12 +171,12 @@ final class Dcs {
 		}
 	}
 
-	private static PatroniFile client(Member member) {
+	private static PatroniFile client(ReviewedMember member) {
 		return member.own().dcsEndpoints().isSet() ? member.own() : member.file();
 	}
 
 	/** In another member's file, that member's own address stands for this one's. */
-	private List<Address> endpoints(Member member) {
+	private List<Address> endpoints(ReviewedMember member) {
 		PatroniFile file = client(member);
 		List<Address> all = Stream
 			.concat(file.dcsEndpoints().addresses().stream(), file.at("raft/self_addr").addresses().stream())
@@ -188,7 +188,7 @@ final class Dcs {
 		return moves ? List.of(new Address(member.address().host(), all.get(0).port())) : all;
 	}
 
-	private Link connect(Member member, Address endpoint) {
+	private Link connect(ReviewedMember member, Address endpoint) {
 		PatroniFile file = client(member);
 		List<Server> there = this.servers.stream()
 			.filter((server) -> endpoint.isLoopback() ? runsOn(server, member) || this.size == 1
@@ -306,7 +306,7 @@ final class Dcs {
 		return file.at("initial-advertise-peer-urls").text().contains(server.url) ? reached.reversed() : reached;
 	}
 
-	private static boolean runsOn(Server server, Member member) {
+	private static boolean runsOn(Server server, ReviewedMember member) {
 		return !Collections.disjoint(server.hosts, member.hosts());
 	}
 
@@ -318,7 +318,7 @@ final class Dcs {
 			.toList();
 	}
 
-	private List<Link> clientLinks(Member member) {
+	private List<Link> clientLinks(ReviewedMember member) {
 		return Objects.requireNonNull(this.clients.get(member));
 	}
 
@@ -327,14 +327,14 @@ final class Dcs {
 	}
 
 	/** Whether a member reaches the DCS at all. */
-	Link access(Member member) {
+	Link access(ReviewedMember member) {
 		return clientLinks(member).isEmpty()
 				? Link.of(Lane.LOCK, Program.DCS, CLIENT, "", Line.NONE).unknown(Need.WHOLE_PATRONI)
 				: Link.any(clientLinks(member).stream());
 	}
 
 	/** Whether the DCS keeps its majority without a database host. */
-	Link without(Member lost) {
+	Link without(ReviewedMember lost) {
 		boolean local = !client(lost).usesEtcdProxy() && this.etcd && !endpoints(lost).isEmpty()
 				&& endpoints(lost).stream().allMatch(Address::isLoopback);
 		return without(lost.name(), (server) -> runsOn(server, lost), local ? 1 : 0, lost.advertised());
@@ -381,7 +381,7 @@ final class Dcs {
 					.orElse(link);
 	}
 
-	boolean isOn(Member member) {
+	boolean isOn(ReviewedMember member) {
 		return this.servers.stream().anyMatch((server) -> runsOn(server, member));
 	}
 

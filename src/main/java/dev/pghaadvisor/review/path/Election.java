@@ -18,11 +18,11 @@ import dev.pghaadvisor.review.path.Link.State;
  * Who can succeed a leader, under the tags and the replication mode (ha.py,
  * postgresql/sync.py).
  */
-record Election(Setup setup, List<Member> all) {
+record Election(Setup setup, List<ReviewedMember> all) {
 
 	static final String CHECK = "no-failover-candidate";
 
-	Link candidacy(Member next, Member leader) {
+	Link candidacy(ReviewedMember next, ReviewedMember leader) {
 		PatroniFile file = next.own();
 		boolean synchronous = this.setup.shared().isSynchronous() && !this.setup.shared().isStandbyCluster();
 		Entry noStream = file.at("tags/nostream");
@@ -37,7 +37,7 @@ record Election(Setup setup, List<Member> all) {
 			return barred(next, file.noSync(), "not-sync");
 		}
 		// A chain of replicas that is longer than the cluster is a circle.
-		List<Member> chain = Stream
+		List<ReviewedMember> chain = Stream
 			.iterate(source(next, leader), Optional::isPresent, (one) -> source(one.orElseThrow(), leader))
 			.limit(this.all.size())
 			.map(Optional::orElseThrow)
@@ -59,7 +59,7 @@ record Election(Setup setup, List<Member> all) {
 	}
 
 	/** The other replica that a member streams from. */
-	private Optional<Member> source(Member member, Member leader) {
+	private Optional<ReviewedMember> source(ReviewedMember member, ReviewedMember leader) {
 		return this.all.stream()
 			.filter((other) -> other != member && other != leader
 					&& other.name().equals(member.own().at("tags/replicatefrom").word()))
@@ -67,12 +67,12 @@ record Election(Setup setup, List<Member> all) {
 	}
 
 	/** Two files don't prove that the cluster has no third member. */
-	private Link barred(Member member, Entry tag, String why) {
+	private Link barred(ReviewedMember member, Entry tag, String why) {
 		return Link
 			.of(Lane.REPLICATION, Program.POSTGRESQL, CHECK, member.name(),
 					tag.line().or(this.setup.list().map(MemberList::header).orElse(Line.NONE)))
-			.faulty(this.setup.size() > 0 || this.all.size() > 2 || this.all.stream().noneMatch(Member::promotable),
-					why, Line.NONE);
+			.faulty(this.setup.size() > 0 || this.all.size() > 2
+					|| this.all.stream().noneMatch(ReviewedMember::promotable), why, Line.NONE);
 	}
 
 }

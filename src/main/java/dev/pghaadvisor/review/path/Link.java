@@ -83,7 +83,7 @@ public record Link(Lane lane, Program program, String check, String from, String
 		return links.stream().map((link) -> spare ? link.atWorst(State.DOUBTFUL, Need.LINE) : link).toList();
 	}
 
-	Link from(Member member) {
+	Link from(ReviewedMember member) {
 		return new Link(this.lane, this.program, this.check, member.name(), this.to, this.state, this.caller,
 				this.listener, this.why, this.need);
 	}

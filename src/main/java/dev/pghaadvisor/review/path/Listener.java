@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.review.config.Address;
 import dev.pghaadvisor.review.config.Entry;
 import dev.pghaadvisor.review.config.Need;
-import dev.pghaadvisor.review.config.Service;
+import dev.pghaadvisor.review.config.ProcessEnvironment;
 import dev.pghaadvisor.review.paste.Line;
 
 /**
@@ -42,7 +42,7 @@ record Listener(List<Address> binds, Line line, boolean certain, Set<String> for
 			.toList(), this.line, false, this.forwarded, this.need);
 	}
 
-	Listener in(Optional<Service> container) {
+	Listener in(Optional<ProcessEnvironment> container) {
 		return new Listener(this.binds, this.line, this.certain,
 				container.map((service) -> service.publishedAs(port())).orElse(Set.of()), this.need);
 	}

@@ -43,7 +43,7 @@ final class Logins {
 	}
 
 	/** Replicas copy the rules of the member that ran the bootstrap. */
-	private PatroniFile file(Member server) {
+	private PatroniFile file(ReviewedMember server) {
 		return Stream.concat(Stream.of(server.file()), this.setup.patroni().stream())
 			.filter((file) -> HbaLine.source(this.setup, file).isSet())
 			.findFirst()
@@ -51,7 +51,7 @@ final class Logins {
 	}
 
 	/** An application's login. Its user and database are unknown, so any will do. */
-	Link application(Member server, Address source) {
+	Link application(ReviewedMember server, Address source) {
 		Link link = from(server, source);
 		// Unknown clients are often in the members' own network.
 		Link nearby = (source == ANYWHERE && server.address().isIp()) ? from(server, server.address()) : link;
@@ -59,7 +59,7 @@ final class Logins {
 				? nearby.atWorst(State.DOUBTFUL, Need.HBA) : link;
 	}
 
-	private Link from(Member server, Address source) {
+	private Link from(ReviewedMember server, Address source) {
 		PatroniFile file = file(server);
 		Entry rules = HbaLine.source(this.setup, file);
 		Link link = Link.of(Lane.WRITE, Program.POSTGRESQL, "hba-clients-rejected", server.name(),
@@ -82,7 +82,7 @@ final class Logins {
 	 * Patroni's login to its own server (postgresql/config.py,
 	 * resolve_connection_addresses).
 	 */
-	Link patroni(Member member) {
+	Link patroni(ReviewedMember member) {
 		PatroniFile file = file(member);
 		Entry rules = HbaLine.source(this.setup, file);
 		List<Address> binds = member.postgresql(this.setup.vips()).binds();
@@ -132,7 +132,7 @@ final class Logins {
 	}
 
 	/** Replicas copy the superuser's password from the first leader. */
-	private static Link superuser(Link link, Member member, String user, HbaLine rule) {
+	private static Link superuser(Link link, ReviewedMember member, String user, HbaLine rule) {
 		Entry login = member.file().login("superuser");
 		Entry own = login.at("password");
 		Entry usual = member.like().login("superuser").at("password");
@@ -152,7 +152,7 @@ final class Logins {
 				? login.at("sslcert").isSet() : rule.method().matches("trust|md5|password|scram-sha-256");
 	}
 
-	Link replication(Member replica, Member leader) {
+	Link replication(ReviewedMember replica, ReviewedMember leader) {
 		PatroniFile file = file(leader);
 		Entry rules = HbaLine.source(this.setup, file);
 		Entry login = replica.file().login("replication");
@@ -186,7 +186,7 @@ final class Logins {
 			.sorted(Comparator.comparing((one) -> one.need().isEmpty())));
 	}
 
-	private Link credentials(Member replica, Member leader, HbaLine rule) {
+	private Link credentials(ReviewedMember replica, ReviewedMember leader, HbaLine rule) {
 		Entry login = replica.file().login("replication");
 		Link link = Link.of(Lane.REPLICATION, Program.POSTGRESQL, LOGIN, leader.name(), rule.line()).from(replica);
 		if (rule.method().equals("cert") && replica.file().isWhole() && !login.at("sslcert").isSet()) {
@@ -203,7 +203,7 @@ final class Logins {
 	}
 
 	/** Only the first leader creates the role, so all members need the same login. */
-	private Link compared(Member replica, Member leader, String key) {
+	private Link compared(ReviewedMember replica, ReviewedMember leader, String key) {
 		Entry other = leader.file().login("replication").at(key);
 		// libpq prefers this variable to the password file that Patroni writes.
 		Entry variable = key.equals("password") ? replica.file().at("pgpassword") : Entry.ABSENT;
@@ -230,7 +230,7 @@ final class Logins {
 	 * Tries the login with and without TLS, as libpq does.
 	 * @param needed whether the cluster can't work without a rule for this login
 	 */
-	private Link judge(Link link, Member server, PatroniFile file, String sslmode,
+	private Link judge(Link link, ReviewedMember server, PatroniFile file, String sslmode,
 			Function<Boolean, Optional<HbaLine>> first, boolean needed) {
 		Entry stated = this.setup.postgresql(server.file(), "parameters/ssl");
 		// Any member can have run the bootstrap, with its own settings.

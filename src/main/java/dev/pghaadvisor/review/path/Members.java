@@ -29,7 +29,7 @@ final class Members {
 
 	private static final PatroniFile NO_FILE = new PatroniFile(Entry.ABSENT, true, Optional.empty());
 
-	private final List<Member> all = new ArrayList<>();
+	private final List<ReviewedMember> all = new ArrayList<>();
 
 	private final PatroniFile like;
 
@@ -84,7 +84,7 @@ final class Members {
 	/** One member's file says nothing about the others, but HAProxy lists them all. */
 	private void complete(List<Proxy.Server> servers, boolean mightBeMore) {
 		List<Proxy.Server> unused = new ArrayList<>(servers);
-		List<Member> unlisted = new ArrayList<>();
+		List<ReviewedMember> unlisted = new ArrayList<>();
 		this.all.forEach((member) -> server(member, servers).ifPresentOrElse((server) -> {
 			unused.remove(server);
 			alias(member, server);
@@ -101,7 +101,7 @@ final class Members {
 		}
 	}
 
-	private static boolean alias(Member member, Proxy.Server server) {
+	private static boolean alias(ReviewedMember member, Proxy.Server server) {
 		boolean incomparable = !server.address().isComparableTo(member.address());
 		if (incomparable) {
 			member.hosts().add(server.address().shortHost());
@@ -109,7 +109,7 @@ final class Members {
 		return incomparable;
 	}
 
-	private Member add(String name, Address address, boolean promotable, PatroniFile own) {
+	private ReviewedMember add(String name, Address address, boolean promotable, PatroniFile own) {
 		Stream<String> names = Stream.concat(
 				Stream.of(name, address.host(), own.address().host(), own.at("restapi/connect_address").text()),
 				own.container().stream().flatMap((service) -> service.names().stream()));
@@ -120,8 +120,8 @@ final class Members {
 			.collect(Collectors.toCollection(HashSet::new));
 		String label = label(name.isEmpty() ? address.host() : name);
 		boolean taken = this.all.stream().anyMatch((other) -> other.name().equals(label));
-		Member member = new Member(taken ? label + " (" + (this.all.size() + 1) + ")" : label, address, hosts,
-				promotable, own, this.like);
+		ReviewedMember member = new ReviewedMember(taken ? label + " (" + (this.all.size() + 1) + ")" : label, address,
+				hosts, promotable, own, this.like);
 		this.all.add(member);
 		return member;
 	}
@@ -131,19 +131,19 @@ final class Members {
 		return typed.matches("[\\w.:<>-]{1,60}") ? typed : "?";
 	}
 
-	List<Member> all() {
+	List<ReviewedMember> all() {
 		return this.all;
 	}
 
-	Optional<Member> at(Address address) {
+	Optional<ReviewedMember> at(Address address) {
 		return this.all.stream().filter((member) -> !address.isLoopback() && member.isAt(address)).findFirst();
 	}
 
 	/** The member in whose folder a line is, or on whose host it was collected. */
-	Optional<Member> owning(Line line) {
-		List<Member> sent = this.all.stream().filter((one) -> one.own() != NO_FILE).toList();
+	Optional<ReviewedMember> owning(Line line) {
+		List<ReviewedMember> sent = this.all.stream().filter((one) -> one.own() != NO_FILE).toList();
 		// The last bit only compares the files' names.
-		ToIntFunction<Member> rank = (one) -> one.own().root().line().file().equals(line.file()) ? 0
+		ToIntFunction<ReviewedMember> rank = (one) -> one.own().root().line().file().equals(line.file()) ? 0
 				: line.closeness(one.own().root().line()) / 2;
 		return sent.stream()
 			.filter((one) -> (sent.size() == 1) ? one.has(line)
@@ -152,7 +152,7 @@ final class Members {
 	}
 
 	/** The server with a member's address, or else the one with its name. */
-	Optional<Proxy.Server> server(Member member, List<Proxy.Server> servers) {
+	Optional<Proxy.Server> server(ReviewedMember member, List<Proxy.Server> servers) {
 		Predicate<Proxy.Server> named = (server) -> server.name().equalsIgnoreCase(member.name());
 		// Members on one machine differ only in their ports.
 		return servers.stream()

@@ -140,8 +140,12 @@ record Proxies(Setup setup, Members members, Databases databases) {
 
 	private void servers(HaproxyFile file, Proxy proxy, boolean writes, List<Link> links) {
 		List<Proxy.Server> servers = proxy.servers().stream().limit(Members.MOST).toList();
-		List<Address> known = Stream.concat(sources().stream(),
-				this.members.all().stream().filter((member) -> member.has(proxy.header().line())).map(Member::address))
+		List<Address> known = Stream
+			.concat(sources().stream(),
+					this.members.all()
+						.stream()
+						.filter((member) -> member.has(proxy.header().line()))
+						.map(ReviewedMember::address))
 			.filter((one) -> !one.isLoopback() || this.setup.isDemo())
 			.distinct()
 			.toList();
@@ -153,7 +157,7 @@ record Proxies(Setup setup, Members members, Databases databases) {
 					&& servers.stream().anyMatch((server) -> member.isAt(server.address())));
 		Lane health = writes ? Lane.HEALTH : Lane.READ;
 		links.add(request(proxy, servers, health));
-		for (Member member : this.members.all()) {
+		for (ReviewedMember member : this.members.all()) {
 			Line own = member.advertised();
 			Proxy.Server server = this.members.server(member, servers).orElse(null);
 			if (writes && member.promotable()) {
@@ -230,7 +234,7 @@ record Proxies(Setup setup, Members members, Databases databases) {
 			.orElse(link.apply(proxy.request().line()));
 	}
 
-	private Link check(Proxy proxy, Proxy.Server server, Member member, Lane lane) {
+	private Link check(Proxy proxy, Proxy.Server server, ReviewedMember member, Lane lane) {
 		Address host = server.has("addr") ? Address.of(server.option("addr").last()) : server.address();
 		Link link = Link.of(lane, Program.API, CHECK, member.name(), server.line());
 		if (server.has("addr") && this.members.at(host).filter((other) -> other != member).isPresent()) {

@@ -20,8 +20,8 @@ record Replication(Setup setup, Members members, Logins logins) {
 	List<Link> links() {
 		List<Link> links = new ArrayList<>();
 		Set<String> vips = this.setup.vips();
-		List<Member> all = this.members.all();
-		for (Member leader : all) {
+		List<ReviewedMember> all = this.members.all();
+		for (ReviewedMember leader : all) {
 			links.add(advertised(leader, "postgresql", Program.POSTGRESQL, leader.postgresql(vips)));
 			links.add(advertised(leader, "restapi", Program.API, leader.api(vips)));
 			Link port = Link.of(Lane.REPLICATION, Program.API, "address-conflict", leader.name(),
@@ -38,7 +38,7 @@ record Replication(Setup setup, Members members, Logins logins) {
 	}
 
 	/** Without connect_address, Patroni advertises the first address of listen. */
-	private Link advertised(Member member, String section, Program program, Listener listener) {
+	private Link advertised(ReviewedMember member, String section, Program program, Listener listener) {
 		String path = section + "/connect_address";
 		Entry advertised = member.own().at(path).or(member.own().at(section + "/listen"));
 		Link link = Link.of(Lane.REPLICATION, program, CHECK, member.name(), advertised.line());
@@ -64,7 +64,7 @@ record Replication(Setup setup, Members members, Logins logins) {
 		if (address.isNeighbourOf(Address.of(second.text())) && !member.isAt(address)) {
 			reached = reached.faulty(this.members.at(address).isPresent(), "other-host", second.line());
 		}
-		for (Member other : this.members.all()) {
+		for (ReviewedMember other : this.members.all()) {
 			Entry same = other.own().at(path);
 			if (other != member && address.isKnown() && Address.of(same.text()).equals(address)
 					&& other.isAt(address)) {

@@ -73,7 +73,7 @@ final class Startup {
 	}
 
 	/** Patroni and PostgreSQL on one member. */
-	Link of(Member member) {
+	Link of(ReviewedMember member) {
 		PatroniFile file = member.file();
 		Companions companions = this.setup.companions();
 		List<Flaw> flaws = new ArrayList<>(SettingSyntax.flaws(this.setup, member.own()));

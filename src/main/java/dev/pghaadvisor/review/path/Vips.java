@@ -137,9 +137,9 @@ record Vips(Setup setup, Members members, Databases databases) {
 		if (!api && script.tests() != Tests.LEADER && script.tests() != Tests.ROLE_IN_JSON) {
 			return Stream.empty();
 		}
-		Optional<Member> host = this.members.at(Address.of(instance.source().last()))
+		Optional<ReviewedMember> host = this.members.at(Address.of(instance.source().last()))
 			.or(() -> this.members.owning(instance.block().directive().line()));
-		Optional<Member> asked = this.members.at(url);
+		Optional<ReviewedMember> asked = this.members.at(url);
 		Link whole = Link.of(lane, Program.API, id, "", script.line());
 		if ((script.path() == RestPath.NOBODY && script.tests() == Tests.UNKNOWN)
 				|| (script.line().text().contains("/standby") && !this.setup.shared().isStandbyCluster())) {
@@ -222,7 +222,7 @@ record Vips(Setup setup, Members members, Databases databases) {
 		}
 		List<Link> links = new ArrayList<>();
 		List<Address> hosts = instances.stream().flatMap((one) -> one.hosts().stream()).distinct().toList();
-		for (Member member : this.members.all().stream().filter(Member::promotable).toList()) {
+		for (ReviewedMember member : this.members.all().stream().filter(ReviewedMember::promotable).toList()) {
 			vips.stream()
 				.map((vip) -> this.databases.reachVip(
 						Link.of(Lane.WRITE, Program.POSTGRESQL, SERVICE, member.name(), this.setup.vipLine(vip)),

@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.review.config.Address;
+import dev.pghaadvisor.review.config.ConfigTopic;
 import dev.pghaadvisor.review.config.Need;
 import dev.pghaadvisor.review.config.Setup;
-import dev.pghaadvisor.review.config.Topic;
 import dev.pghaadvisor.review.paste.Line;
 import dev.pghaadvisor.review.path.Link.Lane;
 import dev.pghaadvisor.review.path.Link.Program;
@@ -26,7 +26,7 @@ import dev.pghaadvisor.review.path.Link.State;
  * @param losses the weakest link that writes then depend on, for each host
  * @param failover the weakest link that any failover depends on
  */
-public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, Link failover, Blame blame) {
+public record Wiring(List<ReviewedMember> members, List<Link> links, List<Loss> losses, Link failover, Blame blame) {
 
 	/** What is left without one host. */
 	public record Loss(String host, Set<Program> programs, Link weakest) {
@@ -46,7 +46,7 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 		// Files of two clusters needn't agree.
 		State worst = setup.mightBeSeveral() ? State.DOUBTFUL : State.BROKEN;
 		// Variables that couldn't be read can override Patroni's side of any link.
-		UnaryOperator<Link> fair = (link) -> setup.companions().unread().contains(Topic.VARIABLES)
+		UnaryOperator<Link> fair = (link) -> setup.companions().unread().contains(ConfigTopic.VARIABLES)
 				&& link.lane() != Lane.BACKUP && link.program() != Program.VIP
 						? link.atWorst(State.UNKNOWN, Need.UNREAD) : link.lines().stream().anyMatch(Line::isCut)
 								? link.atWorst(State.UNKNOWN, Need.HIDDEN) : link.atWorst(worst, Need.LIST);
@@ -54,19 +54,20 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 		List<Link> links = Stream
 			.of(startup.entries(), new Vips(setup, members, databases).links(), new VrrpPeers(setup).links(),
 					proxies.links(), databases.others(), direct(setup, members, logins),
-					new Replication(setup, members, logins).links(), dcs.links(), new Backups(setup, members).links())
+					new Replication(setup, members, logins).links(), dcs.links(),
+					new BackupLinks(setup, members).links())
 			.flatMap(List::stream)
 			.filter((link) -> link != Link.NONE)
 			.map((link) -> isMisled(link, setup) ? link.because("ignored-address") : link)
 			.map(fair)
 			.collect(Collectors.toCollection(ArrayList::new));
-		List<Member> all = members.all();
+		List<ReviewedMember> all = members.all();
 		List<Address> fronts = new ArrayList<>(setup.isDirect() ? List.of() : proxies.sources());
 		List<Loss> losses = new ArrayList<>();
 		List<Link> needed = new ArrayList<>();
-		Map<Member, Link> running = new IdentityHashMap<>();
+		Map<ReviewedMember, Link> running = new IdentityHashMap<>();
 		List<Link> local = new ArrayList<>();
-		for (Member member : all) {
+		for (ReviewedMember member : all) {
 			List<Link> own = Stream.of(startup.of(member), logins.patroni(member))
 				.filter((link) -> link != Link.NONE)
 				.map(fair)
@@ -78,7 +79,7 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 						Need.ALL_PATRONI));
 		}
 		Election election = new Election(setup, all);
-		for (Member lost : all) {
+		for (ReviewedMember lost : all) {
 			Link weakest = fair.apply(without(lost, election, running, links, dcs));
 			// A barred member is only a fault if no other can take over.
 			if (weakest.check().equals(Election.CHECK)) {
@@ -146,9 +147,10 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 	 * The host is assumed to lead. One replica must be able to take over, but Patroni can
 	 * choose any, so writes must reach them all.
 	 */
-	private static Link without(Member lost, Election election, Map<Member, Link> running, List<Link> links, Dcs dcs) {
-		List<Member> all = election.all();
-		List<Member> candidates = all.stream().filter((other) -> other != lost && other.promotable()).toList();
+	private static Link without(ReviewedMember lost, Election election, Map<ReviewedMember, Link> running,
+			List<Link> links, Dcs dcs) {
+		List<ReviewedMember> all = election.all();
+		List<ReviewedMember> candidates = all.stream().filter((other) -> other != lost && other.promotable()).toList();
 		Link successor = Link.any(all.stream()
 			.filter((next) -> next != lost)
 			.map((next) -> Link.all(Stream.concat(
@@ -159,7 +161,7 @@ public record Wiring(List<Member> members, List<Link> links, List<Loss> losses, 
 								&& (link.from().isEmpty() || link.from().equals(next.name())))))));
 		Set<String> others = all.stream()
 			.filter((member) -> all.size() > 1 && !candidates.contains(member))
-			.map(Member::name)
+			.map(ReviewedMember::name)
 			.collect(Collectors.toSet());
 		Link writes = Link.all(links.stream()
 			.filter((link) -> (link.lane() == Lane.WRITE || link.lane() == Lane.HEALTH)

@@ -20,7 +20,7 @@ import dev.pghaadvisor.report.document.DiffDocument;
 import dev.pghaadvisor.request.AdviceDocument;
 import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.ClusterRequest;
-import dev.pghaadvisor.request.Continuation;
+import dev.pghaadvisor.request.RunningClusterChange;
 import dev.pghaadvisor.store.Created;
 import dev.pghaadvisor.store.Reports;
 import dev.pghaadvisor.store.StoredReport;
@@ -148,7 +148,7 @@ class ApiController {
 		BundleKind files = sides.get(0).files();
 		ClusterPlan running = plan(sides.get(0), files);
 		return DiffDocument.of(Changes.between(this.advisor, Installed.of(running),
-				plan(Continuation.of(sides.get(1), this.advisor, running), files)));
+				plan(RunningClusterChange.of(sides.get(1), this.advisor, running), files)));
 	}
 
 	private ClusterPlan plan(ClusterRequest request, BundleKind files) {

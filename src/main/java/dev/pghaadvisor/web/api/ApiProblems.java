@@ -3,7 +3,7 @@ package dev.pghaadvisor.web.api;
 import java.net.URI;
 import java.util.List;
 
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.plan.inventory.InvalidInventoryException;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
@@ -57,7 +57,7 @@ class ApiProblems {
 	}
 
 	@ExceptionHandler
-	ResponseEntity<ProblemDetail> noSmallZip(SmallZip.RefusedException ex) {
+	ResponseEntity<ProblemDetail> noSmallZip(ScriptZip.RefusedException ex) {
 		return problem(HttpStatus.UNPROCESSABLE_CONTENT, String.valueOf(ex.getMessage()), List.of());
 	}
 

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.outage.OutageBound;
@@ -40,7 +40,7 @@ public class Downloads {
 	}
 
 	/** The zips of a recommendation, starting with the one that suits it best. */
-	public List<ZipChoice> choices(Recommendation recommendation, SmallZip small) {
+	public List<ZipChoice> choices(Recommendation recommendation, ScriptZip small) {
 		ClusterPlan plan = Objects.requireNonNull(recommendation.plan());
 		BundleKind kind = plan.shape().platform().installed() ? BundleKind.FULL : BundleKind.CONFIGS;
 		ZipChoice whole = new ZipChoice(kind.id(), List.of(), null);
@@ -57,7 +57,7 @@ public class Downloads {
 
 	/** The cluster as a zip builds it, or as the only zip does if there is no choice. */
 	public Recommendation inZip(Recommendation recommendation, BundleKind kind) {
-		return SmallZip.isOffered(recommendation) ? this.writer.advisor().withFiles(recommendation, kind)
+		return ScriptZip.isOffered(recommendation) ? this.writer.advisor().withFiles(recommendation, kind)
 				: recommendation;
 	}
 
@@ -67,7 +67,7 @@ public class Downloads {
 		try {
 			recommendation = this.writer.advisor().withFiles(full, FilesParameter.of(request));
 		}
-		catch (SmallZip.RefusedException ex) {
+		catch (ScriptZip.RefusedException ex) {
 			ErrorPages.explain(String.valueOf(ex.getMessage()), request);
 			throw new ResponseStatusException(HttpStatus.NOT_FOUND);
 		}

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.GivenAnswers;
@@ -102,7 +102,7 @@ public final class FilesPage {
 		place.put(BESIDE, Objects.toString(model.getAttribute(BESIDE), ""));
 		model.addAttribute("place", GivenAnswers.query(place));
 		model.addAttribute("zip", kind.id());
-		if (SmallZip.isOffered(draft.recommendation())) {
+		if (ScriptZip.isOffered(draft.recommendation())) {
 			model.addAttribute("zips",
 					Stream.of(BundleKind.CONFIGS, BundleKind.FULL)
 						.map((one) -> new Zip(one.id(), link(answers, one)))

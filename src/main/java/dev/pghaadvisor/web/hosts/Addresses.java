@@ -69,7 +69,7 @@ record Addresses(List<String> candidates, String ssh) {
 		return !Set.of(Kind.OTHER, Kind.UNKNOWN).contains(Kind.of(name));
 	}
 
-	static Addresses of(Entry host) {
+	static Addresses of(ListedHost host) {
 		List<List<String>> found = Stream.of(Kind.CLUSTER, Kind.PLAIN, Kind.SSH, Kind.UNKNOWN)
 			.map((kind) -> in(host, kind))
 			.toList();
@@ -95,7 +95,7 @@ record Addresses(List<String> candidates, String ssh) {
 		return new Addresses(candidates, same ? "" : ssh);
 	}
 
-	private static List<String> in(Entry host, Kind kind) {
+	private static List<String> in(ListedHost host, Kind kind) {
 		Stream<String> values = Stream.concat(Stream.of((kind == Kind.PLAIN) ? host.label() : ""),
 				host.where((name) -> Kind.of(name) == kind));
 		return values.flatMap((value) -> Typed.list(value.replace('=', ' ')).stream())

@@ -128,7 +128,7 @@ final class LineReader {
 		blocks.stream()
 			.filter((words) -> !words.get(1).matches(".*[*?!].*"))
 			.forEach((words) -> this.listing.named(words.get(1), ""));
-		List<Entry> hosts = this.listing.hosts();
+		List<ListedHost> hosts = this.listing.hosts();
 		for (int index = 0; index < split.size(); index++) {
 			List<String> words = split.get(index);
 			String keyword = (words.size() > 1) ? words.get(0).toLowerCase(Locale.ROOT) : "";
@@ -224,14 +224,14 @@ final class LineReader {
 		String first = words.isEmpty() ? "" : words.get(0);
 		String label = this.ansible ? first : name(words);
 		boolean merged = (this.ansible || !group.isEmpty()) && !first.isEmpty();
-		for (Entry entry : merged ? this.listing.named(label.isEmpty() ? first : label, group)
+		for (ListedHost entry : merged ? this.listing.named(label.isEmpty() ? first : label, group)
 				: List.of(this.listing.row(label, group))) {
 			variables.forEach(entry::put);
 			for (String word : words.stream().filter((word) -> !word.equals(label)).toList()) {
 				// In /etc/hosts, the words after the address are more names.
 				boolean alias = Addresses.isAddress(first) && Addresses.isName(word)
 						&& (this.hostsFile || word.matches(".*[0-9.].*"));
-				entry.put((alias && !Entry.isSame(word, label)) ? "aliases" : "", word);
+				entry.put((alias && !ListedHost.isSame(word, label)) ? "aliases" : "", word);
 			}
 		}
 	}

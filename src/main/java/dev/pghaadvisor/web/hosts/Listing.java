@@ -32,7 +32,7 @@ final class Listing {
 
 	static final Pattern COMMENT = Pattern.compile("(^\\s*(;|//)|(^|\\s)#).*");
 
-	private final Map<String, Entry> hosts = new LinkedHashMap<>();
+	private final Map<String, ListedHost> hosts = new LinkedHashMap<>();
 
 	private final Map<String, Set<String>> parents = new HashMap<>();
 
@@ -49,18 +49,18 @@ final class Listing {
 	}
 
 	/** Finds or adds the hosts of an Ansible pattern such as {@code db[01:03]:2222}. */
-	List<Entry> named(String pattern, String group) {
+	List<ListedHost> named(String pattern, String group) {
 		Matcher range = RANGE.matcher(pattern);
 		if (!range.find()) {
 			Matcher port = WITH_PORT.matcher(pattern);
 			String label = port.matches() ? port.group(1) : pattern;
-			Entry entry = entry(label.toLowerCase(Locale.ROOT), label, group);
+			ListedHost entry = entry(label.toLowerCase(Locale.ROOT), label, group);
 			entry.put("ansible_port", port.matches() ? port.group(2) : "");
 			return List.of(entry);
 		}
 		int radix = Character.isDigit(range.group(1).charAt(0)) ? 10 : 36;
 		int step = Integer.parseInt(Objects.toString(range.group(3), "1"));
-		List<Entry> all = new ArrayList<>();
+		List<ListedHost> all = new ArrayList<>();
 		for (int one = Integer.parseInt(range.group(1), radix); one <= Integer.parseInt(range.group(2),
 				radix); one += step) {
 			String text = Integer.toString(one, radix);
@@ -72,17 +72,17 @@ final class Listing {
 	}
 
 	/** A name that appears in two rows is two hosts, so that the form reports it. */
-	Entry row(String label, String group) {
+	ListedHost row(String label, String group) {
 		return entry("#" + this.mentions, label, group);
 	}
 
-	private Entry entry(String key, String label, String group) {
+	private ListedHost entry(String key, String label, String group) {
 		this.mentions++;
 		if (this.hosts.size() >= MOST || this.mentions > 10 * MOST) {
 			throw new InvalidInputException(Message.of("hosts.too-many", PastedHosts.MOST));
 		}
-		Entry entry = this.hosts.computeIfAbsent(key,
-				(absent) -> new Entry(label, new LinkedHashMap<>(), new LinkedHashSet<>()));
+		ListedHost entry = this.hosts.computeIfAbsent(key,
+				(absent) -> new ListedHost(label, new LinkedHashMap<>(), new LinkedHashSet<>()));
 		entry.groups().addAll(Set.of("", "all", "ungrouped").contains(group) ? List.of() : List.of(group));
 		return entry;
 	}
@@ -118,12 +118,12 @@ final class Listing {
 		return List.copyOf(this.notes);
 	}
 
-	List<Entry> hosts() {
+	List<ListedHost> hosts() {
 		return List.copyOf(this.hosts.values());
 	}
 
 	/** A host's groups and their parents, nearest first. */
-	List<String> ancestry(Entry host) {
+	List<String> ancestry(ListedHost host) {
 		Set<String> seen = new LinkedHashSet<>(host.groups());
 		List<String> all = new ArrayList<>(seen);
 		for (int index = 0; index < all.size(); index++) {
@@ -135,7 +135,7 @@ final class Listing {
 	/**
 	 * The first of the variables "a|b" that the host has or inherits, or empty.
 	 */
-	String variable(Entry host, String names) {
+	String variable(ListedHost host, String names) {
 		List<String> each = List.of(names.split("\\|"));
 		Stream<String> inherited = Stream.concat(ancestry(host).stream(), Stream.of("all"))
 			.flatMap((group) -> each.stream().map(this.groupVariables.getOrDefault(group, Map.of())::get));

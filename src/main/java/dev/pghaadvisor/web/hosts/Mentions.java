@@ -16,14 +16,14 @@ import dev.pghaadvisor.request.Printable;
  * @param groups its groups, and the columns in which it is ticked
  * @param parents those groups' parents, nearest first
  */
-record Mentions(Entry entry, String name, String text, List<String> groups, List<String> parents) {
+record Mentions(ListedHost entry, String name, String text, List<String> groups, List<String> parents) {
 
 	static final Pattern ROLE = Pattern.compile(
 			"(.*_)?(roles?|rollen?|function|funktion|purpose|services?|groups?|tags?|labels?)|(node_|host_|db_)?type?");
 
 	private static final Pattern TICK = Pattern.compile("(?i)x|yes|y|ja|true|1|[\\u2713\\u2714\\u2705]");
 
-	static Mentions of(Entry entry, Listing listing) {
+	static Mentions of(ListedHost entry, Listing listing) {
 		Stream<String> texts = Stream.concat(Stream.of(words(entry)), entry.where(ROLE.asMatchPredicate()));
 		String text = texts.filter((one) -> !one.isEmpty()).collect(Collectors.joining(", "));
 		List<String> groups = new ArrayList<>(entry.groups());
@@ -36,10 +36,10 @@ record Mentions(Entry entry, String name, String text, List<String> groups, List
 	}
 
 	/** What looks like a name can be the start of a phrase, as in "Virtual IP". */
-	private static String words(Entry entry) {
+	private static String words(ListedHost entry) {
 		String name = entry.name();
 		String rest = entry.under("")
-			.filter((word) -> Addresses.isName(word) && !Entry.isSame(word, name))
+			.filter((word) -> Addresses.isName(word) && !ListedHost.isSame(word, name))
 			// A label such as "rack7" or "16GB" is no word.
 			.filter((word) -> !word.matches(".*[0-9].*") || new Purpose(Word.in(word)).decides())
 			.collect(Collectors.joining(" "));

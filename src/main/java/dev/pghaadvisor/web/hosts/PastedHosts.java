@@ -30,7 +30,7 @@ public record PastedHosts(List<PastedHost> hosts, List<Message> skipped, Message
 		if (text.length() > LONGEST) {
 			throw new InvalidInputException(Message.of("hosts.text-too-long", LONGEST));
 		}
-		String plain = Markup.withoutBrackets(Normalizer.normalize(text, Normalizer.Form.NFKC))
+		String plain = PasteFormatting.withoutBrackets(Normalizer.normalize(text, Normalizer.Form.NFKC))
 			.replaceAll("[\\ufeff\\u200b]|\\e\\[[0-9;]*m|(?m)^```.*", "")
 			.replaceAll("[\\u201c\\u201d\\u201e]", "\"")
 			.replaceAll("\\R", "\n");
@@ -40,7 +40,7 @@ public record PastedHosts(List<PastedHost> hosts, List<Message> skipped, Message
 			lines.forEach(listing::noteComment);
 		}
 		else {
-			List<String> bare = Markup.withoutStyles(lines, listing);
+			List<String> bare = PasteFormatting.withoutStyles(lines, listing);
 			if (!TableReader.read(bare, listing)) {
 				new LineReader(listing, bare).read();
 			}

@@ -131,7 +131,7 @@ final class Selection {
 				fields.put("sshUser", word.substring(0, word.indexOf('@')));
 			}
 			else if (purpose.words().isEmpty() && !Addresses.resemblesAddress(word)
-					&& !Entry.isSame(word, host.name())) {
+					&& !ListedHost.isSame(word, host.name())) {
 				this.listing.note("hosts.more-words", Printable.of(host.name()));
 			}
 		}

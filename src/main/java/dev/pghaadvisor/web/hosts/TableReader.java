@@ -67,7 +67,7 @@ record TableReader(String separator, Listing listing) {
 				&& (isSpaced() || cells.stream().filter((cell) -> !cell.isBlank()).count() < 2)) {
 			return false;
 		}
-		Entry host = this.listing.row("", "");
+		ListedHost host = this.listing.row("", "");
 		int named = (!isSpaced() || cells.size() == header.size()) ? header.size() : 0;
 		IntStream.range(0, cells.size()).forEach((at) -> host.put((at < named) ? header.get(at) : "", cells.get(at)));
 		return true;

@@ -110,7 +110,7 @@ record TreeReader(Listing listing) {
 				|| !node.has("hosts") && !node.has("value") && node.propertyNames().stream().anyMatch(isAddress);
 	}
 
-	private static void fill(Entry host, String name, JsonNode node) {
+	private static void fill(ListedHost host, String name, JsonNode node) {
 		host.put(name, node.asString(""));
 		node.valueStream().filter((item) -> node.isArray()).forEach((item) -> fill(host, name, item));
 		node.forEachEntry((inner, value) -> fill(host,

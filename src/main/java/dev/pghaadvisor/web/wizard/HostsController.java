@@ -2,7 +2,7 @@ package dev.pghaadvisor.web.wizard;
 
 import java.util.SortedMap;
 
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.files.Downloads;
@@ -93,7 +93,7 @@ class HostsController {
 		// Without a script, the small zip's button is still there after a server is
 		// marked.
 		boolean refused = FilesParameter.of(request) == BundleKind.CONFIGS
-				&& !SmallZip.of(draft.recommendation()).refusal().equals(Message.NONE);
+				&& !ScriptZip.of(draft.recommendation()).refusal().equals(Message.NONE);
 		return (demo || hasFiles(draft) && !refused) ? this.downloads.zip(draft.recommendation(), request)
 				: this.page.refuse(draft, model, response);
 	}

@@ -2,7 +2,7 @@ package dev.pghaadvisor.web.wizard;
 
 import java.util.function.UnaryOperator;
 
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.web.files.Downloads;
 import dev.pghaadvisor.web.input.Draft;
@@ -83,7 +83,7 @@ public class HostsPage {
 		AdvicePage.fillDraft(Resume.at(ROUTE, draft), model);
 		model.addAttribute("form", form(draft, plan, submitted));
 		model.addAttribute("preview", preview(draft));
-		SmallZip small = SmallZip.of(draft.recommendation());
+		ScriptZip small = ScriptZip.of(draft.recommendation());
 		model.addAttribute("smallZip", small);
 		model.addAttribute("zips", this.downloads.choices(draft.recommendation(), small));
 		model.addAttribute("platform", plan.shape().platform());

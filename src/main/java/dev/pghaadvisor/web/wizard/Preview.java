@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.forecast.requirement.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.questionnaire.Typed;
@@ -51,7 +51,7 @@ record Preview(InventoryForm form, StandIns standIns, FilePreview shown, List<St
 			.toList();
 		PasteOutcome paste = draft.table().paste();
 		return new Preview(
-				form, standIns, FilePreview.of(SmallZip.isOffered(completed) ? SmallZip.plan(plan) : plan,
+				form, standIns, FilePreview.of(ScriptZip.isOffered(completed) ? ScriptZip.plan(plan) : plan,
 						typed.last("shownFile"), typed.last("shownHost")),
 				marked, (paste != null) ? paste.settling() : Message.NONE);
 	}

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import dev.pghaadvisor.advice.Recommendations;
-import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.intent.ParsedRequest;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.outage.Forecasts;
@@ -126,7 +126,7 @@ class RuleBookTests {
 
 	private static Optional<ClusterPlan> plan(Map<String, String> answers) {
 		return Optional.ofNullable(Recommendations.ADVISOR
-			.evaluate(Intent.of(Answers.recorded(BOOK.questionnaire(), answers), InventoryRequest.EMPTY))
+			.evaluate(ParsedRequest.of(Answers.recorded(BOOK.questionnaire(), answers), InventoryRequest.EMPTY))
 			.plan());
 	}
 

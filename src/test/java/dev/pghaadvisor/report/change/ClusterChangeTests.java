@@ -17,7 +17,7 @@ import dev.pghaadvisor.report.document.Documents;
 import dev.pghaadvisor.report.view.ClusterChange;
 import dev.pghaadvisor.request.Advised;
 import dev.pghaadvisor.request.ClusterRequest;
-import dev.pghaadvisor.request.Continuation;
+import dev.pghaadvisor.request.RunningClusterChange;
 import dev.pghaadvisor.rules.RuleBook;
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.support.Worded;
@@ -137,7 +137,7 @@ class ClusterChangeTests {
 		Map<String, Object> inventory = running.plan().record();
 		inventory.putAll(otherFields);
 		Recommendation wanted = Advised
-			.of(ADVISOR, Continuation.of(new ClusterRequest(answers, inventory, null), ADVISOR, running.plan()))
+			.of(ADVISOR, RunningClusterChange.of(new ClusterRequest(answers, inventory, null), ADVISOR, running.plan()))
 			.recommendation();
 		return wanted.hasBundle() ? Changes.inFolder(ADVISOR, running, List.of(), wanted.plan()) : null;
 	}

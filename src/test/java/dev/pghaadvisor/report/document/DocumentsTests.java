@@ -16,7 +16,7 @@ import dev.pghaadvisor.report.view.DesignReasons;
 import dev.pghaadvisor.report.view.DowntimeChart;
 import dev.pghaadvisor.report.view.Drawing;
 import dev.pghaadvisor.report.view.Opening;
-import dev.pghaadvisor.report.view.Outage;
+import dev.pghaadvisor.report.view.OutageView;
 import dev.pghaadvisor.report.view.Recovery;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.report.view.Said;
@@ -123,7 +123,7 @@ class DocumentsTests {
 
 	@Test
 	void noForecastClaimsToBeMeasured() {
-		List<Outage> outages = WRITER.view(Recommendations.full())
+		List<OutageView> outages = WRITER.view(Recommendations.full())
 			.sides()
 			.stream()
 			.flatMap((side) -> side.forecasts().stream())

@@ -5,7 +5,7 @@ import java.util.List;
 import dev.pghaadvisor.advice.Recommendations;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.report.view.ClientLane;
-import dev.pghaadvisor.report.view.Outage;
+import dev.pghaadvisor.report.view.OutageView;
 import dev.pghaadvisor.report.view.ReportView;
 import dev.pghaadvisor.text.Message;
 import org.junit.jupiter.api.Test;
@@ -29,9 +29,9 @@ class FailureChartTests {
 
 	@Test
 	void aLongDelayByQueriesDoesNotSqueezeTheChart() {
-		FailureChart chart = failures(new Outage(POWEROFF, Message.NONE, 10, 20, 40, false, Message.NONE, Message.NONE,
-				Message.NONE, "", List.of(), List.of(),
-				new Outage.Figures(3648, Message.plain("20 s"), Message.plain("3648 s"), Message.plain("10 to 3648 s")),
+		FailureChart chart = failures(new OutageView(POWEROFF, Message.NONE, 10, 20, 40, false, Message.NONE,
+				Message.NONE, Message.NONE, "", List.of(), List.of(), new OutageView.Figures(3648,
+						Message.plain("20 s"), Message.plain("3648 s"), Message.plain("10 to 3648 s")),
 				false));
 		assertThat(chart.ticks()).hasSize(5);
 		assertThat(chart.rows().get(0).bands().get(0).most().english()).isEqualTo("3648 s");
@@ -47,10 +47,10 @@ class FailureChartTests {
 
 	@Test
 	void aSecondFailoverWaitsForPatroniInsteadOfAPerson() {
-		FailureChart.Band band = failures(new Outage("failover_again", Message.NONE, 1, 2, 3, true, Message.NONE,
+		FailureChart.Band band = failures(new OutageView("failover_again", Message.NONE, 1, 2, 3, true, Message.NONE,
 				Message.NONE, Message.NONE, "",
-				List.of(new Outage.Run("transaction", 82, 0, "hangs 26.0, works 90.0, hangs 172.0")), List.of(),
-				new Outage.Figures(3, Message.plain("2 s"), Message.plain("3 s"), Message.plain("1 to 3 s")), true))
+				List.of(new OutageView.Run("transaction", 82, 0, "hangs 26.0, works 90.0, hangs 172.0")), List.of(),
+				new OutageView.Figures(3, Message.plain("2 s"), Message.plain("3 s"), Message.plain("1 to 3 s")), true))
 			.rows()
 			.get(0)
 			.bands()
@@ -103,18 +103,18 @@ class FailureChartTests {
 			.matches("hangs 5.0 s, fails immediately [0-9.]+ s, works [0-9.]+ s");
 	}
 
-	private static FailureChart failures(Outage... outages) {
+	private static FailureChart failures(OutageView... outages) {
 		return FailureChart.of(List.of(new ReportView.Side("simple", Message.plain("Simple"), true, 3, List.of(),
 				Message.NONE, List.of(), List.of(), List.of(), List.of(outages), List.of(), Message.NONE)));
 	}
 
-	private static Outage outage(String scenario, double best, double expected, double worst, boolean unbounded) {
-		return new Outage(scenario, Message.plain(scenario), best, expected, worst, unbounded, Message.NONE,
+	private static OutageView outage(String scenario, double best, double expected, double worst, boolean unbounded) {
+		return new OutageView(scenario, Message.plain(scenario), best, expected, worst, unbounded, Message.NONE,
 				Message.NONE, Message.NONE, "",
-				List.of(new Outage.Run("transaction", 20, 0, ""),
-						new Outage.Run("transaction", 30, 2, "works 1.0, hangs 30.0, works 55.0")),
-				List.of(new Outage.Expected("session", "hangs 20.0, works 99.0")),
-				new Outage.Figures(worst, Message.plain(expected + " s"), Message.plain(worst + " s"),
+				List.of(new OutageView.Run("transaction", 20, 0, ""),
+						new OutageView.Run("transaction", 30, 2, "works 1.0, hangs 30.0, works 55.0")),
+				List.of(new OutageView.Expected("session", "hangs 20.0, works 99.0")),
+				new OutageView.Figures(worst, Message.plain(expected + " s"), Message.plain(worst + " s"),
 						Message.plain(best + " to " + worst + " s")),
 				false);
 	}

@@ -6,7 +6,7 @@ import java.util.Map;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.store.Snapshot;
@@ -57,7 +57,7 @@ class RevisionTests {
 		return new Revision(ADVISOR, this.drafts,
 				new StoredReport("token", Instant.EPOCH, "earlier", "earlier",
 						new Snapshot(JsonMapper.shared().valueToTree(new ReportWriter(ADVISOR).view(then))),
-						then.advice().answers().unusual(), then.inventory(), null, null, SmallZip.NONE, entered,
+						then.advice().answers().unusual(), then.inventory(), null, null, ScriptZip.NONE, entered,
 						new StoredFiles(new byte[0])));
 	}
 

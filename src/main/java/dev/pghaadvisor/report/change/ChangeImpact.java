@@ -18,8 +18,8 @@ import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.settings.PostgresSettings;
 import dev.pghaadvisor.plan.shape.AddOns;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.text.Message;
 import tools.jackson.databind.JsonNode;
@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
  * What happens on the hosts during a change, and what clients notice. It follows the
  * plays of site.yml and reshape.yml.
  */
-final class Impact {
+final class ChangeImpact {
 
 	private final List<Message> actions = new ArrayList<>();
 
@@ -44,7 +44,7 @@ final class Impact {
 
 	private int switchovers;
 
-	Impact(Procedure procedure, Bundle bundle, Set<String> changedFiles) {
+	ChangeImpact(Procedure procedure, Bundle bundle, Set<String> changedFiles) {
 		this.change = procedure.change();
 		for (SiteChange site : this.change.sites()) {
 			hosts(site);
@@ -69,7 +69,7 @@ final class Impact {
 
 	private void hosts(SiteChange site) {
 		for (Role role : Role.values()) {
-			if (!site.stopping(role).isEmpty() && Nodes.ASSIGNED.contains(role)) {
+			if (!site.stopping(role).isEmpty() && Topology.ASSIGNED.contains(role)) {
 				action("stop",
 						site.stopping(role)
 							.stream()

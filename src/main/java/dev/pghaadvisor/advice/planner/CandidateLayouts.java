@@ -3,13 +3,13 @@ package dev.pghaadvisor.advice.planner;
 import java.util.List;
 import java.util.Map;
 
-import dev.pghaadvisor.advice.layout.Cause;
+import dev.pghaadvisor.advice.layout.DecisionReason;
 import dev.pghaadvisor.advice.layout.Layout;
 import dev.pghaadvisor.advice.layout.Layouts;
 import dev.pghaadvisor.advice.layout.Subject;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.shape.Footprint;
-import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.text.Message;
@@ -18,19 +18,19 @@ import dev.pghaadvisor.text.Message;
  * What a {@link Search} chooses from: each size with the preferred answers, and then with
  * each alternative.
  */
-sealed interface Candidates {
+sealed interface CandidateLayouts {
 
-	List<Nodes> sizes(Answers answers);
+	List<Topology> sizes(Answers answers);
 
 	List<Map<String, String>> alternatives(OpenAnswers open, Layout usual);
 
-	Layout layout(Answers answers, Nodes size);
+	Layout layout(Answers answers, Topology size);
 
 	/** Every size of one design that the answers allow, up to a number of hosts. */
-	record AnySize(Layouts layouts, int mostHosts) implements Candidates {
+	record AnySize(Layouts layouts, int mostHosts) implements CandidateLayouts {
 
 		@Override
-		public List<Nodes> sizes(Answers answers) {
+		public List<Topology> sizes(Answers answers) {
 			return this.layouts.sizes(answers).stream().filter((size) -> size.hosts() <= this.mostHosts).toList();
 		}
 
@@ -40,18 +40,18 @@ sealed interface Candidates {
 		}
 
 		@Override
-		public Layout layout(Answers answers, Nodes size) {
+		public Layout layout(Answers answers, Topology size) {
 			Finding rule = this.layouts.ruled(answers).settings().reason(Footprint.CHOICE.id());
-			return this.layouts.ofSize(answers, size).because(Subject.MACHINES, new Cause.ByRule(rule));
+			return this.layouts.ofSize(answers, size).because(Subject.MACHINES, new DecisionReason.ByRule(rule));
 		}
 
 	}
 
 	/** Roles that the request dictates, which only leaves the open answers. */
-	record FixedRoles(Layouts layouts, Built built, Message because) implements Candidates {
+	record FixedRoles(Layouts layouts, Built built, Message because) implements CandidateLayouts {
 
 		@Override
-		public List<Nodes> sizes(Answers answers) {
+		public List<Topology> sizes(Answers answers) {
 			return List.of(this.built.nodes());
 		}
 
@@ -61,9 +61,9 @@ sealed interface Candidates {
 		}
 
 		@Override
-		public Layout layout(Answers answers, Nodes size) {
+		public Layout layout(Answers answers, Topology size) {
 			return this.layouts.imposed(answers, this.built, this.because)
-				.because(Subject.MACHINES, new Cause.ByRequest());
+				.because(Subject.MACHINES, new DecisionReason.ByRequest());
 		}
 
 	}

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Removes the formatting of wikis, tickets and chats. */
-final class Markup {
+final class PasteFormatting {
 
 	private static final Pattern INLINE = Pattern.compile("(?i)[*]{2,}|`|</?(a|b|code|em|i|span|strong|tt)( [^<>]*)?>");
 
@@ -21,7 +21,7 @@ final class Markup {
 	private static final Pattern BRACKETED = Pattern
 		.compile("(?:<|\\{\\{|\\[\\[)([0-9]{1,3}(?:[.][0-9]{1,3}){3}(?:/[0-9]{1,2})?)(?:>|\\}\\}|\\]\\])");
 
-	private Markup() {
+	private PasteFormatting() {
 	}
 
 	/** Comes first, because a line that starts with a bracket looks like JSON. */

@@ -13,7 +13,8 @@ import dev.pghaadvisor.text.Message;
  * @param conditions what the answer assumes
  * @param lines the lines that decide it
  */
-public record Answer(Question question, Reply reply, Message reason, List<Message> conditions, List<Quote> lines) {
+public record QuestionVerdict(Question question, Reply reply, Message reason, List<Message> conditions,
+		List<Quote> lines) {
 
 	public enum Question implements Named {
 
@@ -23,8 +24,8 @@ public record Answer(Question question, Reply reply, Message reason, List<Messag
 			return Message.of("ask." + id());
 		}
 
-		Answer answer(Reply reply, String reason, Object... arguments) {
-			return new Answer(this, reply, Message.of(reason, arguments), List.of(), List.of());
+		QuestionVerdict answer(Reply reply, String reason, Object... arguments) {
+			return new QuestionVerdict(this, reply, Message.of(reason, arguments), List.of(), List.of());
 		}
 
 	}
@@ -39,14 +40,14 @@ public record Answer(Question question, Reply reply, Message reason, List<Messag
 
 	}
 
-	Answer provided(String condition, Object... arguments) {
-		return new Answer(this.question, this.reply, this.reason,
+	QuestionVerdict provided(String condition, Object... arguments) {
+		return new QuestionVerdict(this.question, this.reply, this.reason,
 				Stream.concat(this.conditions.stream(), Stream.of(Message.of(condition, arguments))).toList(),
 				this.lines);
 	}
 
-	Answer quoting(List<Quote> quotes) {
-		return new Answer(this.question, this.reply, this.reason, this.conditions, quotes);
+	QuestionVerdict quoting(List<Quote> quotes) {
+		return new QuestionVerdict(this.question, this.reply, this.reason, this.conditions, quotes);
 	}
 
 	/** People read each question in a form to which yes is the good answer. */
@@ -54,7 +55,7 @@ public record Answer(Question question, Reply reply, Message reason, List<Messag
 		return (isGood() ? Reply.YES : isBad() ? Reply.NO : Reply.UNKNOWN).text();
 	}
 
-	Answer providedIf(boolean relevant, String condition, Object... arguments) {
+	QuestionVerdict providedIf(boolean relevant, String condition, Object... arguments) {
 		return relevant ? provided(condition, arguments) : this;
 	}
 

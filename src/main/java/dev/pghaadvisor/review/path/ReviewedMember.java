@@ -17,7 +17,7 @@ import dev.pghaadvisor.review.paste.Line;
  * @param own its own file, which is empty if it wasn't sent
  * @param like the fullest of the files that most members agree with
  */
-public record Member(String name, Address address, Set<String> hosts, boolean promotable, PatroniFile own,
+public record ReviewedMember(String name, Address address, Set<String> hosts, boolean promotable, PatroniFile own,
 		PatroniFile like) {
 
 	/** The file that decides a setting. */

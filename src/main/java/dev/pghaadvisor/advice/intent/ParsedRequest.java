@@ -18,21 +18,22 @@ import dev.pghaadvisor.rules.Finding;
  *
  * @param notices what was assumed or kept while the request was read
  */
-public record Intent(Answers answers, AskedLayout layout, InventoryRequest inventory, List<Finding> notices) {
+public record ParsedRequest(Answers answers, AskedLayout layout, InventoryRequest inventory, List<Finding> notices) {
 
-	public Intent {
+	public ParsedRequest {
 		notices = List.copyOf(notices);
 	}
 
 	/**
 	 * @throws InvalidInventoryException if a role, the size or the entry point is invalid
 	 */
-	public static Intent of(Answers answers, InventoryRequest asked) {
+	public static ParsedRequest of(Answers answers, InventoryRequest asked) {
 		InventoryRequest inventory = StatedRoles.checked(asked);
 		AskedCluster cluster = AskedCluster.read(asked);
 		AskedLayout layout = new AskedLayout(cluster, inventory.hosts(), inventory.namesExistingEtcd(),
 				inventory.asksFor(Design.FULL));
-		return new Intent(StatedSize.answering(answers, cluster, StatedSize.in(asked)), layout, inventory, List.of());
+		return new ParsedRequest(StatedSize.answering(answers, cluster, StatedSize.in(asked)), layout, inventory,
+				List.of());
 	}
 
 	/** Returns whether the advisor chooses the layout, the hardware and the interface. */
@@ -46,16 +47,16 @@ public record Intent(Answers answers, AskedLayout layout, InventoryRequest inven
 	}
 
 	/** Returns a copy with some answers replaced on the user's behalf. */
-	public Intent answering(Map<String, String> change) {
+	public ParsedRequest answering(Map<String, String> change) {
 		return with(this.answers.adjusted(change));
 	}
 
-	public Intent with(Answers other) {
-		return new Intent(other, this.layout, this.inventory, this.notices);
+	public ParsedRequest with(Answers other) {
+		return new ParsedRequest(other, this.layout, this.inventory, this.notices);
 	}
 
-	public Intent noting(Finding notice) {
-		return new Intent(this.answers, this.layout, this.inventory,
+	public ParsedRequest noting(Finding notice) {
+		return new ParsedRequest(this.answers, this.layout, this.inventory,
 				Stream.concat(this.notices.stream(), Stream.of(notice)).toList());
 	}
 

@@ -12,11 +12,11 @@ import dev.pghaadvisor.text.Message;
  * @param figures the times that are shown
  * @param waitsForRewind whether an unbounded outage ends without a repair
  */
-public record Outage(String scenario, Message title, double best, double expected, double worst, boolean unbounded,
+public record OutageView(String scenario, Message title, double best, double expected, double worst, boolean unbounded,
 		Message clientSees, Message how, Message evidence, String recording, List<Run> runs, List<Expected> lanes,
 		Figures figures, boolean waitsForRewind) {
 
-	public Outage {
+	public OutageView {
 		runs = List.copyOf(runs);
 		lanes = List.copyOf(lanes);
 	}

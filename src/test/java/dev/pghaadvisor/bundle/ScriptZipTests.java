@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.forecast.outage.Forecast;
 import dev.pghaadvisor.forecast.outage.Forecasts;
 import dev.pghaadvisor.forecast.requirement.Requirement;
@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** The download with config files only. */
-class SmallZipTests {
+class ScriptZipTests {
 
 	private static final Advisor ADVISOR = Reviews.ADVISOR;
 
@@ -134,14 +134,14 @@ class SmallZipTests {
 	/** {@link PairwiseTests} compares the other personas, and pairs of answers. */
 	@Test
 	void itIsTheSameDesignAndStandsAlone() {
-		Stream.of(Sample.DEFAULT, Persona.WIKI.sample()).forEach(SmallZipTests::compare);
+		Stream.of(Sample.DEFAULT, Persona.WIKI.sample()).forEach(ScriptZipTests::compare);
 	}
 
 	@Test
 	void namesWhatOnlyTheFullBundleMeets() {
 		Recommendation full = ADVISOR.consult(
 				Map.of("sites", "two", "monitoring", "prometheus", "existing-data", "other", "team", "none"), Map.of());
-		assertThat(SmallZip.of(full).gaps()).extracting(Message::key)
+		assertThat(ScriptZip.of(full).gaps()).extracting(Message::key)
 			.containsExactly("verdict.sites.one", "verdict.monitoring.lacking", "verdict.existing-data.lacking");
 		Recommendation small = small(full);
 		Requirement sites = small.requirements()
@@ -153,7 +153,7 @@ class SmallZipTests {
 		assertThat(small.explanation().remedy(sites).orElseThrow().words().key()).isEqualTo("remedy.full-bundle");
 		assertThat(small.warnings()).extracting(Finding::rule).contains("standby-has-no-files", "nobody-on-duty");
 		assertThat(WRITER.bundle(small).file("README.md").text()).contains(said("verdict.sites.one"));
-		assertThat(SmallZip.of(consult("criticality", "lab"))).isEqualTo(new SmallZip(true, List.of(), Message.NONE));
+		assertThat(ScriptZip.of(consult("criticality", "lab"))).isEqualTo(new ScriptZip(true, List.of(), Message.NONE));
 	}
 
 	@Test
@@ -168,9 +168,9 @@ class SmallZipTests {
 	@Test
 	void twoServersAreRefusedWithTheReason() {
 		Recommendation pair = consult("hosts", "two");
-		assertThat(SmallZip.of(pair).offered()).isFalse();
-		assertThatExceptionOfType(SmallZip.RefusedException.class).isThrownBy(() -> small(pair))
-			.withMessage(SmallZip.of(pair).refusal().english());
+		assertThat(ScriptZip.of(pair).offered()).isFalse();
+		assertThatExceptionOfType(ScriptZip.RefusedException.class).isThrownBy(() -> small(pair))
+			.withMessage(ScriptZip.of(pair).refusal().english());
 		// A new cluster gets a witness instead, but two entered hosts can't.
 		assertThat(ADVISOR
 			.consult(Map.of("hosts", "two", "backups", "own", "platform", "rhel-9"), Recommendations.hosts("", ""))
@@ -182,7 +182,7 @@ class SmallZipTests {
 	void enterpriseLinuxOnlyTakesEtcdFromTheExtras() {
 		Map<String, String> answers = Map.of("platform", "rhel-10", "read-scaling", "now", "hosts", "three");
 		Recommendation rhel = ADVISOR.consult(answers, Map.of());
-		assertThat(SmallZip.of(rhel)).isEqualTo(SmallZip.NONE);
+		assertThat(ScriptZip.of(rhel)).isEqualTo(ScriptZip.NONE);
 		Bundle bundle = WRITER.bundle(small(rhel));
 		assertThat(bundle.zip()).isEqualTo(WRITER.bundle(rhel).zip());
 		assertThat(bundle.file("README.md").text() + bundle.file("install.sh").text()).containsSubsequence(
@@ -209,7 +209,7 @@ class SmallZipTests {
 
 	static void compare(Sample sample) {
 		Recommendation full = sample.recommendation();
-		if (!SmallZip.of(full).refusal().equals(Message.NONE)) {
+		if (!ScriptZip.of(full).refusal().equals(Message.NONE)) {
 			return;
 		}
 		Bundle small = WRITER.bundle(small(full));

@@ -11,7 +11,7 @@ import dev.pghaadvisor.rules.Design;
  * @param favourite the best cluster of the design that the rules favour
  * @param upset the other design's better cluster, if it has one
  */
-record Recommended(Layout favourite, Optional<DesignContest.Upset> upset) {
+record SearchResult(Layout favourite, Optional<DesignContest.Upset> upset) {
 
 	Layout layout() {
 		return this.upset.map(DesignContest.Upset::winner).orElse(this.favourite);

@@ -16,7 +16,7 @@ import dev.pghaadvisor.review.path.Link.Lane;
 import dev.pghaadvisor.review.path.Link.Program;
 
 /** The links from pgBackRest's stanza to the members. It must find the leader itself. */
-record Backups(Setup setup, Members members) {
+record BackupLinks(Setup setup, Members members) {
 
 	private static final String CHECK = "backup-config-mismatch";
 
@@ -67,7 +67,7 @@ record Backups(Setup setup, Members members) {
 		Entry host = stanza.at(name + "-host");
 		Entry port = stanza.at(name + "-port");
 		Address address = Address.of(host.text());
-		Optional<Member> member = this.members.at(address);
+		Optional<ReviewedMember> member = this.members.at(address);
 		if (this.setup.vips().contains(address.host())) {
 			return link(Members.label(address.host()), host.line()).broken("vip", this.setup.vipLine(address.host()));
 		}
@@ -77,7 +77,8 @@ record Backups(Setup setup, Members members) {
 		}
 		// pgBackRest uses the host's own socket, so only the port matters.
 		Listener listener = member.orElse(this.members.all().get(0)).postgresql(this.setup.vips());
-		Link link = link(member.map(Member::name).orElse(""), port.or(host).or(stanza.at(name + "-path")).line());
+		Link link = link(member.map(ReviewedMember::name).orElse(""),
+				port.or(host).or(stanza.at(name + "-path")).line());
 		String used = port.isSet() ? port.word() : "5432";
 		return (!(used + " " + listener.port()).matches("\\d+ \\d+") || listener.hasPort(used)) ? link
 				: link.faulty(listener.certain(), "port", listener.line());

@@ -23,8 +23,8 @@ import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.plan.network.InterfaceName;
 import dev.pghaadvisor.plan.shape.BundleKind;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.AnswerSource;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.InputError;
@@ -35,9 +35,9 @@ import dev.pghaadvisor.text.Message;
  * Reads a request as a change to a running cluster, which keeps its layout, its answers
  * and what the advisor chose for it, unless the request asks for something else.
  */
-public final class Continuation {
+public final class RunningClusterChange {
 
-	private Continuation() {
+	private RunningClusterChange() {
 	}
 
 	public static ClusterRequest of(ClusterRequest request, Advisor advisor, ClusterPlan running) {
@@ -157,7 +157,7 @@ public final class Continuation {
 			return UnaryOperator.identity();
 		}
 		return (host) -> known.contains(host.address()) ? host.withDefaultRoles(
-				Nodes.ASSIGNED.stream().filter(site.allHosts().get(known.indexOf(host.address()))::has).toList())
+				Topology.ASSIGNED.stream().filter(site.allHosts().get(known.indexOf(host.address()))::has).toList())
 				: host;
 	}
 
@@ -181,10 +181,10 @@ public final class Continuation {
 		List<Set<Role>> former = running.shape().nodes().roles();
 		InventoryRequest first = inventory.withHosts(IntStream.range(0, hosts.size())
 			.mapToObj((index) -> hosts.get(index).withDefaultRoles(former.get(Math.min(index, former.size() - 1))))
-			.map(Continuation::withHaproxy)
+			.map(RunningClusterChange::withHaproxy)
 			.toList());
 		boolean standbyCluster = OtherSite.of(running).filter((other) -> !other.shape().single()).isPresent();
-		return standbyCluster ? first.mapStandbyHosts(Continuation::withHaproxy) : first;
+		return standbyCluster ? first.mapStandbyHosts(RunningClusterChange::withHaproxy) : first;
 	}
 
 	private static HostRequest withHaproxy(HostRequest host) {

@@ -4,7 +4,7 @@ import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.text.Message;
 
 /** How a correction reaches a running cluster. */
-public enum Remedy implements Named {
+public enum CorrectionMethod implements Named {
 
 	SHARED, LOCAL, IN_PLACE, ACCESS_RULES, COMMAND, ETCD, HAPROXY, KEEPALIVED, PGBOUNCER, RESTART, UNIT;
 

@@ -21,24 +21,24 @@ import dev.pghaadvisor.text.Message;
  * @param gaps the requirements that only the full bundle meets, one sentence each
  * @param refusal why the config files can't build this cluster, or {@link Message#NONE}
  */
-public record SmallZip(boolean offered, List<Message> gaps, Message refusal) {
+public record ScriptZip(boolean offered, List<Message> gaps, Message refusal) {
 
-	public static final SmallZip NONE = new SmallZip(false, List.of(), Message.NONE);
+	public static final ScriptZip NONE = new ScriptZip(false, List.of(), Message.NONE);
 
-	public SmallZip {
+	public ScriptZip {
 		gaps = List.copyOf(gaps);
 		if (offered ? !refusal.equals(Message.NONE) : !gaps.isEmpty()) {
 			throw new IllegalArgumentException("Only an offered zip has gaps, and it has no refusal");
 		}
 	}
 
-	public static SmallZip of(Recommendation recommendation) {
+	public static ScriptZip of(Recommendation recommendation) {
 		ClusterPlan full = recommendation.plan();
 		if (full == null || !full.shape().platform().installed()) {
 			return NONE;
 		}
-		return refusal(full).map((reason) -> new SmallZip(false, List.of(), reason))
-			.orElseGet(() -> new SmallZip(true, gaps(recommendation, full), Message.NONE));
+		return refusal(full).map((reason) -> new ScriptZip(false, List.of(), reason))
+			.orElseGet(() -> new ScriptZip(true, gaps(recommendation, full), Message.NONE));
 	}
 
 	/** Like {@link #offered()}, but assesses nothing. */

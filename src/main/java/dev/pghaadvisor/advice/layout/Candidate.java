@@ -21,7 +21,7 @@ import dev.pghaadvisor.plan.inventory.Inventory;
 import dev.pghaadvisor.plan.inventory.Probes;
 import dev.pghaadvisor.plan.inventory.RestoreInputs;
 import dev.pghaadvisor.plan.settings.Synchronous;
-import dev.pghaadvisor.plan.shape.Nodes;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.Answers;
 
 import org.springframework.util.function.SingletonSupplier;
@@ -30,7 +30,7 @@ import org.springframework.util.function.SingletonSupplier;
  * A cluster that a search considers. It is judged from its shape and settings, and only
  * planned in full once it would win.
  */
-public final class Trial {
+public final class Candidate {
 
 	/** The outage bound differs by this much between entry points alone. */
 	public static final int SAME_OUTAGE_SECONDS = 3;
@@ -52,7 +52,7 @@ public final class Trial {
 
 	private final Supplier<Boolean> sound = SingletonSupplier.of(this::plans);
 
-	public Trial(Assessment assessment) {
+	public Candidate(Assessment assessment) {
 		this.assessment = assessment;
 		this.statuses = SingletonSupplier.of(() -> Requirements.statuses(assessment));
 	}
@@ -62,20 +62,20 @@ public final class Trial {
 	 * @param fastProbes whether the user's own load balancer checks as often as we
 	 * suggest
 	 */
-	public static Optional<Trial> of(Layout layout, RestoreInputs typed, boolean fastProbes) {
+	public static Optional<Candidate> of(Layout layout, RestoreInputs typed, boolean fastProbes) {
 		try {
 			Inventory example = typed.onto(Inventory.example(layout.shape()));
 			Inventory inventory = fastProbes ? Probes.suggest(layout.shape(), example) : example;
 			return Optional
-				.of(new Trial(Assessment.of(ClusterPlan.sketch(layout.advice(), layout.shape(), inventory))));
+				.of(new Candidate(Assessment.of(ClusterPlan.sketch(layout.advice(), layout.shape(), inventory))));
 		}
 		catch (InvalidInventoryException ex) {
 			return Optional.empty();
 		}
 	}
 
-	public Trial assuming(TypedAssumptions typed) {
-		return typed.equals(this.assessment.typed()) ? this : new Trial(this.assessment.assuming(typed));
+	public Candidate assuming(TypedAssumptions typed) {
+		return typed.equals(this.assessment.typed()) ? this : new Candidate(this.assessment.assuming(typed));
 	}
 
 	public Assessment assessment() {
@@ -90,7 +90,7 @@ public final class Trial {
 		return this.statuses.get();
 	}
 
-	public Nodes nodes() {
+	public Topology nodes() {
 		return sketch().shape().nodes();
 	}
 
@@ -102,7 +102,7 @@ public final class Trial {
 	/**
 	 * Returns whether no requirement has a worse verdict here than in the other cluster.
 	 */
-	public boolean meetsAsMuchAs(Trial other) {
+	public boolean meetsAsMuchAs(Candidate other) {
 		return other.unmet().containsAll(unmet()) && other.missed().containsAll(missed());
 	}
 
@@ -110,7 +110,7 @@ public final class Trial {
 	 * The most basic requirement that the other cluster leaves unmet, and whose verdict
 	 * differs here.
 	 */
-	public String gainOver(Trial other) {
+	public String gainOver(Candidate other) {
 		return other.unmet()
 			.stream()
 			.filter((question) -> statuses().get(question) != other.statuses().get(question))
@@ -122,7 +122,7 @@ public final class Trial {
 	 * Returns whether both clusters miss the user's outage limit, and this one is clearly
 	 * faster or would meet a limit that the other doesn't.
 	 */
-	public boolean comesCloserThan(Trial other) {
+	public boolean comesCloserThan(Candidate other) {
 		if (!isTooSlow() || !other.isTooSlow() || isLessDurableThan(other)) {
 			return false;
 		}
@@ -166,7 +166,7 @@ public final class Trial {
 	}
 
 	/** Returns whether commits wait for less, or fewer hosts have the data. */
-	public boolean isLessDurableThan(Trial other) {
+	public boolean isLessDurableThan(Candidate other) {
 		Synchronous own = sketch().synchronous();
 		Synchronous others = other.sketch().synchronous();
 		return others.strict() && !own.strict() || others.on() && !own.on()

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.plan.shape.ClientAccess;
 import dev.pghaadvisor.plan.shape.Footprint;
 import dev.pghaadvisor.plan.shape.HostsAvailable;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
@@ -18,7 +18,7 @@ import dev.pghaadvisor.rules.Effect;
 import dev.pghaadvisor.rules.RuleBook;
 
 /** The layouts that the answers allow, most preferred first. */
-public final class Sizes {
+public final class AllowedLayouts {
 
 	/** Stands for a rule's id if the search chose the size. */
 	public static final String RULE = "size-meets-more-requirements";
@@ -27,19 +27,19 @@ public final class Sizes {
 	 * The databases and their etcd, each without HAProxy, with it, and with two or three
 	 * hosts for it. Smallest first.
 	 */
-	public static final List<Nodes> ALL = Stream
+	public static final List<Topology> ALL = Stream
 		.of(Footprint.SIMPLE_2W.nodes(), Footprint.SIMPLE_3.nodes(), Footprint.SIMPLE_3.nodes().plus(2, Role.ETCD),
 				Footprint.SIMPLE_4W.nodes(), Footprint.SIMPLE_6.nodes(),
-				Nodes.of(4, Role.POSTGRESQL).plus(3, Role.ETCD))
+				Topology.of(4, Role.POSTGRESQL).plus(3, Role.ETCD))
 		.flatMap((nodes) -> Stream.of(nodes, nodes.withProxies(0), nodes.withProxies(2), nodes.withProxies(3)))
-		.sorted(Comparator.comparing(Nodes::hosts).thenComparing(Nodes::databases))
+		.sorted(Comparator.comparing(Topology::hosts).thenComparing(Topology::databases))
 		.toList();
 
-	private Sizes() {
+	private AllowedLayouts() {
 	}
 
 	/** The layouts of a design that use at most this many hosts. */
-	public static Stream<Nodes> within(Answers answers, Design design, int hosts) {
+	public static Stream<Topology> within(Answers answers, Design design, int hosts) {
 		boolean witnessSite = answers.is("sites", "two-and-witness");
 		return ALL.stream()
 			.filter((nodes) -> nodes.design() == design && nodes.hosts() <= hosts)
@@ -50,7 +50,7 @@ public final class Sizes {
 	}
 
 	/** Returns whether a layout suits the answers, whatever their limit on hosts. */
-	public static boolean suits(Nodes nodes, Advice advice) {
+	public static boolean suits(Topology nodes, Advice advice) {
 		boolean two = advice.answers().is("host-failures", "two");
 		if (two && !nodes.survivesTwo() || advice.has(Effect.RequireFull.class) && nodes.design() == Design.SIMPLE) {
 			return false;
@@ -60,42 +60,42 @@ public final class Sizes {
 	}
 
 	/** Database hosts in different subnets can't share a virtual IP. */
-	static boolean lacksSubnet(Nodes nodes, Advice advice) {
+	static boolean lacksSubnet(Topology nodes, Advice advice) {
 		return advice.answers().is("network", "routed") && nodes.dedicated(Role.HAPROXY) == 0
 				&& advice.settings().value(ClientAccess.CHOICE) == ClientAccess.KEEPALIVED;
 	}
 
 	/** A new cluster's layouts. Those that keep apart what the rules do come first. */
-	public static Stream<Nodes> of(RuleBook book, Advice advice) {
+	public static Stream<Topology> of(RuleBook book, Advice advice) {
 		if (advice.design() == null) {
 			return Stream.empty();
 		}
 		Answers answers = advice.answers();
-		Nodes ruled = advice.settings().value(Footprint.CHOICE).nodes();
+		Topology ruled = advice.settings().value(Footprint.CHOICE).nodes();
 		HostsAvailable limit = answers.get(HostsAvailable.CHOICE);
 		if (ruled.single() || limit.compareTo(HostsAvailable.THREE) < 0) {
 			return Stream.of(ruled);
 		}
-		Nodes least = least(book, advice);
+		Topology least = least(book, advice);
 		return Stream
 			.concat(answers.is("sites", "two-and-witness") ? Stream.empty() : Stream.of(least),
 					within(answers, ruled.design(), limit.most()))
 			.distinct()
-			.sorted(Comparator.comparing((Nodes nodes) -> answers.is("host-failures", "two") && !nodes.survivesTwo())
+			.sorted(Comparator.comparing((Topology nodes) -> answers.is("host-failures", "two") && !nodes.survivesTwo())
 				.thenComparing((nodes) -> nodes.etcdOnDatabaseHosts() && !least.etcdOnDatabaseHosts())
 				.thenComparing((nodes) -> nodes.dedicated(Role.HAPROXY) < least.dedicated(Role.HAPROXY)));
 	}
 
 	/** The rules' size without the needs that only the search can size. */
-	static Nodes least(RuleBook book, Advice advice) {
+	static Topology least(RuleBook book, Advice advice) {
 		Answers answers = advice.answers();
-		Nodes ruled = advice.settings().value(Footprint.CHOICE).nodes();
+		Topology ruled = advice.settings().value(Footprint.CHOICE).nodes();
 		if (!ruled.hasWitness()) {
 			return ruled;
 		}
 		Map<String, String> plain = Map.of("host-failures", "one", "reporting", "none", "sites",
 				answers.is("sites", "two-and-witness") ? "three" : answers.options().getOrDefault("sites", ""));
-		Nodes size = Footprint.CHOICE.read(book.size(answers, plain, ruled.design())).nodes();
+		Topology size = Footprint.CHOICE.read(book.size(answers, plain, ruled.design())).nodes();
 		return (size.design() == ruled.design()) ? size : ruled;
 	}
 
@@ -103,11 +103,11 @@ public final class Sizes {
 	 * The layout that uses most of these hosts, and keeps the advised entry point if it
 	 * can.
 	 */
-	public static Optional<Nodes> forHosts(Advice ruled, Design design, Nodes advised, int hosts) {
+	public static Optional<Topology> forHosts(Advice ruled, Design design, Topology advised, int hosts) {
 		return Stream
 			.concat(Stream.of(advised).filter((nodes) -> nodes.design() == design && nodes.hosts() <= hosts),
 					within(ruled.answers(), design, hosts))
-			.min(Comparator.comparing((Nodes nodes) -> lacksSubnet(nodes, ruled) && !lacksSubnet(advised, ruled))
+			.min(Comparator.comparing((Topology nodes) -> lacksSubnet(nodes, ruled) && !lacksSubnet(advised, ruled))
 				.thenComparing((nodes) -> -nodes.hosts())
 				.thenComparing((nodes) -> ruled.answers().is("host-failures", "two") && !nodes.survivesTwo())
 				.thenComparing((nodes) -> nodes.databases() != advised.databases()));

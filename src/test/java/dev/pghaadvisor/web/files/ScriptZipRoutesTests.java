@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests {@code files=configs} on every route of the zip. */
 @PagesTest
 @Exhaustive
-class SmallZipRoutesTests {
+class ScriptZipRoutesTests {
 
 	@Autowired
 	private MockMvcTester mvc;

@@ -24,8 +24,8 @@ import dev.pghaadvisor.review.paste.Passage;
  * @param definition the service's YAML
  * @param incomplete whether further variables are in a file that wasn't sent
  */
-public record Service(Line line, String name, Map<String, Entry> variables, List<Line> command, Entry definition,
-		boolean incomplete) {
+public record ProcessEnvironment(Line line, String name, Map<String, Entry> variables, List<Line> command,
+		Entry definition, boolean incomplete) {
 
 	static final int MOST_SETTINGS = 500;
 
@@ -35,7 +35,7 @@ public record Service(Line line, String name, Map<String, Entry> variables, List
 	private static final Pattern REFERENCE = Pattern
 		.compile("[$][{](\\w{1,80})(?::?-([^${}]{0,200}))?[}]|[$](\\w{1,80})");
 
-	static Service parse(Passage passage) {
+	static ProcessEnvironment parse(Passage passage) {
 		Map<String, Entry> variables = new LinkedHashMap<>();
 		passage.code()
 			.stream()
@@ -44,7 +44,7 @@ public record Service(Line line, String name, Map<String, Entry> variables, List
 				.results()
 				.limit(20)
 				.forEach((found) -> variables.put(found.group(1), value(line, found, ""))));
-		return new Service(passage.first(), "", variables, List.of(), Entry.ABSENT, false);
+		return new ProcessEnvironment(passage.first(), "", variables, List.of(), Entry.ABSENT, false);
 	}
 
 	/**

@@ -18,16 +18,16 @@ import dev.pghaadvisor.rules.RuleBook;
  * By weight, the search would choose strict mode for zero loss on two hosts, where any
  * failure stops writes.
  */
-public final class Standing {
+public final class CandidateRanking {
 
 	/** A requirement is only given up for an earlier one. The others come last. */
 	private static final List<String> FIRST = List.of("sites", "rpo", "host-failures", "rto");
 
-	private Standing() {
+	private CandidateRanking() {
 	}
 
 	/** Returns whether the search takes a later candidate instead of its best so far. */
-	public static boolean isPreferred(Trial later, Trial best) {
+	public static boolean isPreferred(Candidate later, Candidate best) {
 		Set<String> ignored = new HashSet<>();
 		if (tradesDurabilityForSeconds(later, best)) {
 			ignored.addAll(List.of("rto", "availability"));
@@ -35,16 +35,16 @@ public final class Standing {
 		if (onlyHidesDataLoss(later, best)) {
 			ignored.add("rpo");
 		}
-		Comparator<Trial> order = Comparator.comparing(Standing::stopsWritesUnasked)
+		Comparator<Candidate> order = Comparator.comparing(CandidateRanking::stopsWritesUnasked)
 			.thenComparing((trial) -> countMisses(trial, ignored))
-			.thenComparing(Standing::lacksFailover)
-			.thenComparing(Standing::countLeftToUser)
-			.thenComparing(Standing::canStopWrites);
+			.thenComparing(CandidateRanking::lacksFailover)
+			.thenComparing(CandidateRanking::countLeftToUser)
+			.thenComparing(CandidateRanking::canStopWrites);
 		return order.compare(later, best) < 0;
 	}
 
 	/** With one replica, strict mode stops writes whenever either host fails. */
-	private static boolean stopsWritesUnasked(Trial trial) {
+	private static boolean stopsWritesUnasked(Candidate trial) {
 		Answers answers = trial.sketch().advice().answers();
 		boolean asked = answers.isAsked("replication") && answers.is("replication", "strict")
 				|| answers.isAsked("without-standby") && answers.is("without-standby", "stop");
@@ -56,16 +56,16 @@ public final class Standing {
 	 * A less durable cluster never wins by seconds of outage, or by a faster restore. A
 	 * remedy can still offer it.
 	 */
-	private static boolean tradesDurabilityForSeconds(Trial later, Trial best) {
+	private static boolean tradesDurabilityForSeconds(Candidate later, Candidate best) {
 		return later.isLessDurableThan(best) && !canStopWrites(best);
 	}
 
 	/** Two servers never win by data loss, because only a cluster's loss has a bound. */
-	private static boolean onlyHidesDataLoss(Trial later, Trial best) {
+	private static boolean onlyHidesDataLoss(Candidate later, Candidate best) {
 		return lacksFailover(later) && !lacksFailover(best) && !best.meets("rpo");
 	}
 
-	private static int countMisses(Trial trial, Set<String> ignored) {
+	private static int countMisses(Candidate trial, Set<String> ignored) {
 		Set<String> missed = new HashSet<>(trial.missed());
 		if (lacksHostsForStrictMode(trial)) {
 			missed.remove("host-failures");
@@ -78,21 +78,21 @@ public final class Standing {
 	 * That is one fault. Counted three times, it would lose against two asynchronous
 	 * servers.
 	 */
-	private static boolean lacksHostsForStrictMode(Trial trial) {
+	private static boolean lacksHostsForStrictMode(Candidate trial) {
 		return canStopWrites(trial) && !lacksFailover(trial)
 				&& trial.missed().containsAll(List.of("hosts", "rto", "host-failures"));
 	}
 
-	private static boolean lacksFailover(Trial trial) {
+	private static boolean lacksFailover(Candidate trial) {
 		return trial.nodes().single();
 	}
 
-	private static int countLeftToUser(Trial trial) {
+	private static int countLeftToUser(Candidate trial) {
 		return trial.unmet().size() - trial.missed().size();
 	}
 
 	/** Returns whether a failed leader can stop writes until someone acts. */
-	private static boolean canStopWrites(Trial trial) {
+	private static boolean canStopWrites(Candidate trial) {
 		return trial.assessment().outage().unbounded();
 	}
 

@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.intent.ImpliedAnswers;
-import dev.pghaadvisor.advice.intent.Intent;
-import dev.pghaadvisor.advice.layout.Trial;
+import dev.pghaadvisor.advice.intent.ParsedRequest;
+import dev.pghaadvisor.advice.layout.Candidate;
 import dev.pghaadvisor.advice.planner.Planner;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.availability.TypedAssumptions;
@@ -24,7 +24,7 @@ import dev.pghaadvisor.questionnaire.Questionnaire;
 import dev.pghaadvisor.rules.RuleBook;
 
 /** The clusters that one request would get with other answers or another layout. */
-final class Trials {
+final class AlternativeClusters {
 
 	private final RuleBook book;
 
@@ -34,9 +34,9 @@ final class Trials {
 
 	private final Effort effort;
 
-	private final Map<List<Object>, Optional<Trial>> tried = new ConcurrentHashMap<>();
+	private final Map<List<Object>, Optional<Candidate>> tried = new ConcurrentHashMap<>();
 
-	Trials(RuleBook book, Assessment cluster, Effort effort) {
+	AlternativeClusters(RuleBook book, Assessment cluster, Effort effort) {
 		this.book = book;
 		this.plan = cluster.plan();
 		this.typed = cluster.typed();
@@ -48,7 +48,7 @@ final class Trials {
 	 * @param cluster a layout to keep, or a new cluster, which is what a link with the
 	 * changed answers shows
 	 */
-	Optional<Trial> of(Map<String, String> change, AskedCluster cluster) {
+	Optional<Candidate> of(Map<String, String> change, AskedCluster cluster) {
 		return this.tried.computeIfAbsent(List.of(Map.copyOf(change), cluster), (key) -> {
 			this.effort.remedyTrials().increment();
 			Answers answers = this.plan.advice().answers();
@@ -60,9 +60,8 @@ final class Trials {
 					.find(field)
 					.ifPresent((value) -> inventory.put(field.id(), value)));
 			// The answers of a kept layout already have the implied ones.
-			Optional<Trial> trial = cluster.isRecorded()
-					? plan(this.book,
-							() -> Intent.of(answers.knowing(Map.of()).with(change), InventoryRequest.of(inventory)))
+			Optional<Candidate> trial = cluster.isRecorded() ? plan(this.book,
+					() -> ParsedRequest.of(answers.knowing(Map.of()).with(change), InventoryRequest.of(inventory)))
 					: plan(this.book, read(asked), inventory);
 			return trial.map((one) -> one.assuming(this.typed));
 		});
@@ -75,11 +74,11 @@ final class Trials {
 	}
 
 	/** Plans a request as {@link Advisor#evaluate} does, without its files. */
-	static Optional<Trial> plan(RuleBook book, Answers answers, Map<String, ?> inventory) {
-		return plan(book, () -> ImpliedAnswers.addTo(Intent.of(answers, InventoryRequest.of(inventory))));
+	static Optional<Candidate> plan(RuleBook book, Answers answers, Map<String, ?> inventory) {
+		return plan(book, () -> ImpliedAnswers.addTo(ParsedRequest.of(answers, InventoryRequest.of(inventory))));
 	}
 
-	private static Optional<Trial> plan(RuleBook book, Supplier<Intent> intent) {
+	private static Optional<Candidate> plan(RuleBook book, Supplier<ParsedRequest> intent) {
 		try {
 			return new Planner(book, intent.get()).trial();
 		}

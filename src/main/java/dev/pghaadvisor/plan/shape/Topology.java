@@ -27,7 +27,7 @@ import dev.pghaadvisor.text.Message;
  * @param roles each host's roles, in inventory order. If no host runs etcd, the cluster
  * uses an existing etcd
  */
-public record Nodes(List<Set<Role>> roles) {
+public record Topology(List<Set<Role>> roles) {
 
 	/** The roles that users assign. The other programs follow from the design. */
 	public static final List<Role> ASSIGNED = List.of(Role.POSTGRESQL, Role.ETCD, Role.HAPROXY);
@@ -41,7 +41,7 @@ public record Nodes(List<Set<Role>> roles) {
 	private static final Pattern GROUP = Pattern
 		.compile("([1-9][0-9]?)((?:db|etcd|haproxy)(?:_(?:etcd|haproxy)){0,2})");
 
-	public Nodes {
+	public Topology {
 		roles = roles.stream().map(Set::copyOf).toList();
 		if (roles.stream().anyMatch(Set::isEmpty)) {
 			throw new IllegalArgumentException("Every host needs a role");
@@ -52,34 +52,34 @@ public record Nodes(List<Set<Role>> roles) {
 	}
 
 	/** Returns these nodes followed by more hosts with the given roles. */
-	public Nodes plus(int hosts, Role... more) {
+	public Topology plus(int hosts, Role... more) {
 		List<Set<Role>> all = new ArrayList<>(this.roles);
 		all.addAll(Collections.nCopies(hosts, Set.of(more)));
-		return new Nodes(all);
+		return new Topology(all);
 	}
 
 	/** The same databases and etcd members in the simple design. */
-	public Nodes withoutProxies() {
-		return new Nodes(this.roles.stream()
+	public Topology withoutProxies() {
+		return new Topology(this.roles.stream()
 			.map((host) -> host.stream().filter((role) -> role != Role.HAPROXY).collect(Collectors.toSet()))
 			.filter((host) -> !host.isEmpty())
 			.toList());
 	}
 
 	/** Adds hosts for HAProxy. Without any, it runs on the database hosts. */
-	public Nodes withProxies(int dedicated) {
-		return (dedicated > 0) ? plus(dedicated, Role.HAPROXY) : new Nodes(this.roles.stream()
+	public Topology withProxies(int dedicated) {
+		return (dedicated > 0) ? plus(dedicated, Role.HAPROXY) : new Topology(this.roles.stream()
 			.map((host) -> host.contains(Role.POSTGRESQL) ? EnumSet.of(Role.HAPROXY, host.toArray(Role[]::new)) : host)
 			.toList());
 	}
 
-	public static Nodes of(int hosts, Role... roles) {
-		return new Nodes(Collections.nCopies(hosts, Set.of(roles)));
+	public static Topology of(int hosts, Role... roles) {
+		return new Topology(Collections.nCopies(hosts, Set.of(roles)));
 	}
 
 	/** Reads an {@link #id()}. Returns empty unless it describes a safe layout. */
-	public static Optional<Nodes> parse(String id) {
-		Optional<Nodes> preset = Named.find(Footprint.class, id).map(Footprint::nodes);
+	public static Optional<Topology> parse(String id) {
+		Optional<Topology> preset = Named.find(Footprint.class, id).map(Footprint::nodes);
 		if (preset.isPresent() || id.length() > 400) {
 			return preset;
 		}
@@ -95,7 +95,7 @@ public record Nodes(List<Set<Role>> roles) {
 						.collect(Collectors.toSet())));
 		}
 		return hosts.stream().anyMatch((host) -> host.contains(Role.POSTGRESQL))
-				? Optional.of(new Nodes(hosts)).filter((nodes) -> nodes.id().equals(id) && nodes.unsafe().isEmpty())
+				? Optional.of(new Topology(hosts)).filter((nodes) -> nodes.id().equals(id) && nodes.unsafe().isEmpty())
 				: Optional.empty();
 	}
 
@@ -129,7 +129,7 @@ public record Nodes(List<Set<Role>> roles) {
 						.append(next - first)
 						.append(ASSIGNED.stream()
 							.filter(this.roles.get(first)::contains)
-							.map(Nodes::word)
+							.map(Topology::word)
 							.collect(Collectors.joining("_")));
 					first = next;
 				}

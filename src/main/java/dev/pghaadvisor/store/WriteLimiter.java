@@ -11,7 +11,7 @@ import org.springframework.transaction.TransactionTimedOutException;
  * Limits how many reports are stored at once. Each holds its zips until its commit, and
  * H2 copies them several times, so a burst would otherwise exhaust the heap.
  */
-final class Turns {
+final class WriteLimiter {
 
 	private static final int AT_ONCE = 2;
 
@@ -22,7 +22,7 @@ final class Turns {
 
 	private final Duration patience;
 
-	Turns(Duration patience) {
+	WriteLimiter(Duration patience) {
 		this.patience = patience;
 	}
 

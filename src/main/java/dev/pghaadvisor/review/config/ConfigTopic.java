@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.review.paste.Passage;
 
 /** What a file configures. If it can't be read, the checks of its topic can't tell. */
-public enum Topic {
+public enum ConfigTopic {
 
 	HAPROXY("haproxy[\\w-]{0,20}[.](?:cfg|conf|tmpl)"), KEEPALIVED("keepalived[\\w-]{0,20}[.]conf"),
 	VIP_MANAGER("vip-manager(?![.]service)"), PGBOUNCER("pgbouncer[\\w-]{0,20}[.]ini"),
@@ -19,11 +19,11 @@ public enum Topic {
 
 	private final Pattern name;
 
-	Topic(String name) {
+	ConfigTopic(String name) {
 		this.name = Pattern.compile(name);
 	}
 
-	static Optional<Topic> of(Passage passage) {
+	static Optional<ConfigTopic> of(Passage passage) {
 		if (passage.code()
 			.stream()
 			.anyMatch((line) -> line.text().matches(".*(?<![${])PATRONI_(RESTAPI|POSTGRESQL|ETCD|NAME|SCOPE).*"))

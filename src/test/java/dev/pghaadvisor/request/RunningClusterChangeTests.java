@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** A change of design reads the roles, however the user has written them. */
-class ContinuationTests {
+class RunningClusterChangeTests {
 
 	private static final Map<String, String> ONE_SITE = Map.of("criticality", "internal", "backups", "own");
 
@@ -77,8 +77,8 @@ class ContinuationTests {
 	}
 
 	private static ClusterPlan changed(ClusterPlan running, InventoryRequest inventory) {
-		return plan(Continuation.of(new ClusterRequest(Map.of(), inventory.fields(), null), Recommendations.ADVISOR,
-				running));
+		return plan(RunningClusterChange.of(new ClusterRequest(Map.of(), inventory.fields(), null),
+				Recommendations.ADVISOR, running));
 	}
 
 	private static ClusterPlan plan(ClusterRequest request) {

@@ -3,15 +3,15 @@ package dev.pghaadvisor.plan;
 import java.util.Arrays;
 
 import dev.pghaadvisor.plan.shape.Footprint;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Topology;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-/** Tests for {@link Nodes}. */
-class NodesTests {
+/** Tests for {@link Topology}. */
+class TopologyTests {
 
 	@Test
 	void onlySeparateOrLargerEtcdClustersSurviveTwoDatabaseHosts() {
@@ -21,22 +21,22 @@ class NodesTests {
 
 	@Test
 	void fiveDatabasesOnAnExistingEtcdNeedNoPreset() {
-		Nodes nodes = Nodes.of(5, Role.POSTGRESQL);
+		Topology nodes = Topology.of(5, Role.POSTGRESQL);
 		assertThat(nodes.etcdOnDatabaseHosts()).isFalse();
 		assertThat(nodes.survivesTwo()).isTrue();
 	}
 
 	@Test
 	void whatMattersIsWhichHostsVote() {
-		Nodes nodes = Nodes.of(3, Role.POSTGRESQL, Role.ETCD).plus(2, Role.POSTGRESQL);
+		Topology nodes = Topology.of(3, Role.POSTGRESQL, Role.ETCD).plus(2, Role.POSTGRESQL);
 		assertThat(nodes.quorum()).isEqualTo(2);
 		assertThat(nodes.survivesTwo()).isFalse();
 	}
 
 	@Test
 	void twoDatabasesNeverSurviveTwoFailures() {
-		assertThat(Nodes.of(2, Role.POSTGRESQL).plus(3, Role.ETCD).survivesTwo()).isFalse();
-		assertThatIllegalArgumentException().isThrownBy(() -> Nodes.of(3, Role.ETCD));
+		assertThat(Topology.of(2, Role.POSTGRESQL).plus(3, Role.ETCD).survivesTwo()).isFalse();
+		assertThatIllegalArgumentException().isThrownBy(() -> Topology.of(3, Role.ETCD));
 	}
 
 }

@@ -11,9 +11,9 @@ import dev.pghaadvisor.text.Message;
  * @param machines all machines, with those for backups and a second site
  * @param costs the machines that it adds, and the protection that it gives up
  */
-public record Result(ClusterPlan plan, int machines, List<Message> costs) {
+public record OfferOutcome(ClusterPlan plan, int machines, List<Message> costs) {
 
-	public Result {
+	public OfferOutcome {
 		costs = List.copyOf(costs);
 	}
 

@@ -28,13 +28,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param unread asks for the files that couldn't be read
  */
-record Assessment(Setup setup, Wiring wiring, Message unread, Map<String, Verdict> verdicts, Layout layout,
+record ReviewedCluster(Setup setup, Wiring wiring, Message unread, Map<String, Verdict> verdicts, ReviewedLayout layout,
 		Prediction prediction) {
 
-	static Assessment of(Setup setup, Message unread) {
+	static ReviewedCluster of(Setup setup, Message unread) {
 		Wiring wiring = Wiring.of(setup);
-		Layout layout = Layout.of(setup, wiring);
-		return new Assessment(setup, wiring, unread,
+		ReviewedLayout layout = ReviewedLayout.of(setup, wiring);
+		return new ReviewedCluster(setup, wiring, unread,
 				ConfigChecks.ALL.stream()
 					.collect(Collectors.toMap(ConfigCheck::id, (check) -> check.run(setup, wiring))),
 				layout, Prediction.of(setup, layout));
@@ -98,7 +98,7 @@ record Assessment(Setup setup, Wiring wiring, Message unread, Map<String, Verdic
 	@Nullable ExistingCluster existing() {
 		ClusterFacts facts = this.prediction.facts();
 		DisputedSettings disputed = new DisputedSettings(this.setup);
-		Answer failover = disputed.applyTo(new FailoverAnswer(this).answer());
+		QuestionVerdict failover = disputed.applyTo(new FailoverAnswer(this).answer());
 		SafetyAnswers safety = new SafetyAnswers(this);
 		Map<Trait, Boolean> traits = Map.of(Trait.FAILS_OVER, failover.isGood(), Trait.NO_FAILOVER, failover.isBad(),
 				Trait.KEEPS_COMMITS, disputed.applyTo(safety.commitLoss()).isGood(), Trait.UNBOUNDED_LOSS,
@@ -111,7 +111,7 @@ record Assessment(Setup setup, Wiring wiring, Message unread, Map<String, Verdic
 				traits.keySet().stream().filter(traits::get).collect(Collectors.toSet())) : null;
 	}
 
-	List<Answer> answers() {
+	List<QuestionVerdict> answers() {
 		SafetyAnswers safety = new SafetyAnswers(this);
 		return Stream.of(new FailoverAnswer(this).answer(), safety.commitLoss(), safety.restore(), safety.stranger())
 			.map(new DisputedSettings(this.setup)::applyTo)

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Role;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.review.config.CheckScript;
 import dev.pghaadvisor.review.config.Proxy;
 import dev.pghaadvisor.review.config.Setup;
@@ -22,16 +22,16 @@ import dev.pghaadvisor.rules.Design;
  * @param vip the instance of the virtual IP for writes, if there is one
  * @param managed whether vip-manager holds the virtual IP
  */
-record Layout(List<Set<Role>> hosts, Optional<Proxy> proxy, Optional<VrrpInstance> vip, boolean proxied,
+record ReviewedLayout(List<Set<Role>> hosts, Optional<Proxy> proxy, Optional<VrrpInstance> vip, boolean proxied,
 		boolean managed) {
 
-	static Layout of(Setup setup, Wiring wiring) {
+	static ReviewedLayout of(Setup setup, Wiring wiring) {
 		Optional<Proxy> proxy = setup.writes().stream().findFirst().filter((one) -> !setup.isPoolerTier(one));
 		Optional<VrrpInstance> vip = setup.writeVips().stream().findFirst();
-		return new Layout(
+		return new ReviewedLayout(
 				wiring.losses()
 					.stream()
-					.map((host) -> host.programs().stream().map(Layout::role).collect(Collectors.toSet()))
+					.map((host) -> host.programs().stream().map(ReviewedLayout::role).collect(Collectors.toSet()))
 					.toList(),
 				proxy, vip, proxy.isPresent() || vip.filter((one) -> one.tests(CheckScript.Tests.PROXY)).isPresent(),
 				!setup.companions().vipManagers().isEmpty());
@@ -60,9 +60,9 @@ record Layout(List<Set<Role>> hosts, Optional<Proxy> proxy, Optional<VrrpInstanc
 	}
 
 	/** The nodes for a forecast, with at least this many database hosts. */
-	Nodes nodes(int least) {
-		Nodes shown = new Nodes(this.hosts);
-		Nodes nodes = shown.plus(Math.max(0, least - shown.databases()), Role.POSTGRESQL);
+	Topology nodes(int least) {
+		Topology shown = new Topology(this.hosts);
+		Topology nodes = shown.plus(Math.max(0, least - shown.databases()), Role.POSTGRESQL);
 		if (hidesProxies()) {
 			return nodes.withProxies(0);
 		}

@@ -17,7 +17,7 @@ import dev.pghaadvisor.yaml.PlainText;
  * @param label what the text calls the host, which can be its address
  * @param values the values by {@link Listing#key}, which is empty for loose words
  */
-record Entry(String label, Map<String, Set<String>> values, Set<String> groups) {
+record ListedHost(String label, Map<String, Set<String>> values, Set<String> groups) {
 
 	/** Beside another column of names, a "host" or "node" is usually the hypervisor. */
 	private static final List<Pattern> NAMES = Stream

@@ -9,10 +9,10 @@ import org.springframework.transaction.TransactionTimedOutException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** Tests for {@link Turns}. */
-class TurnsTests {
+/** Tests for {@link WriteLimiter}. */
+class WriteLimiterTests {
 
-	private final Turns turns = new Turns(Duration.ZERO);
+	private final WriteLimiter turns = new WriteLimiter(Duration.ZERO);
 
 	@Test
 	void twoUsualClustersAreStoredAtOnceAndAThirdIsAskedToWait() {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import dev.pghaadvisor.advice.intent.ImpliedAnswers;
-import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.intent.ParsedRequest;
 import dev.pghaadvisor.advice.planner.PlanBuilder;
 import dev.pghaadvisor.advice.planner.Planner;
 import dev.pghaadvisor.component.Components;
@@ -27,10 +27,11 @@ import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.AskedCluster;
 import dev.pghaadvisor.plan.inventory.Built;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
+import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.shape.AddOns;
 import dev.pghaadvisor.plan.shape.Balancer;
-import dev.pghaadvisor.plan.shape.Nodes;
 import dev.pghaadvisor.plan.shape.Shape;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.InvalidAnswersException;
 import dev.pghaadvisor.rules.RuleBook;
@@ -78,14 +79,16 @@ final class DatedMeasurements {
 	/**
 	 * Plans a recording's answers on its hosts, which today's advice might not choose.
 	 */
-	static Optional<ClusterPlan> planRecording(RuleBook book, Map<String, String> answers, Nodes nodes) {
+	static Optional<ClusterPlan> planRecording(RuleBook book, Map<String, String> answers, Topology nodes) {
 		Answers recorded = Answers.recorded(book.questionnaire(), answers);
-		Intent asNew = ImpliedAnswers.addTo(Intent.of(recorded, inLab(new AskedCluster.New(nodes.design()))));
+		ParsedRequest asNew = ImpliedAnswers
+			.addTo(ParsedRequest.of(recorded, InventoryRequest.of(inLab(new AskedCluster.New(nodes.design())))));
 		return new Planner(book, asNew).layout().map((today) -> {
 			if (today.nodes().equals(nodes)) {
 				return new PlanBuilder(asNew, today).plan();
 			}
-			Intent asBuilt = Intent.of(asNew.answers(), new Built(nodes, today.shape().entry()).toMap());
+			ParsedRequest asBuilt = ParsedRequest.of(asNew.answers(),
+					InventoryRequest.of(new Built(nodes, today.shape().entry()).toMap()));
 			return new PlanBuilder(asBuilt, new Planner(book, asBuilt).layout().orElseThrow()).plan();
 		});
 	}

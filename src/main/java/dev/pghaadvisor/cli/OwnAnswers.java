@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.pghaadvisor.advice.Advisor;
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.bundle.AnswersFile;
 import dev.pghaadvisor.bundle.Bundle;
 import dev.pghaadvisor.bundle.BundleFile;
@@ -70,7 +70,7 @@ final class OwnAnswers {
 	private static boolean describes(byte[] file, Advisor advisor, ClusterPlan plan) {
 		try {
 			ClusterRequest request = AnswersYaml.read(AnswersYaml.NAME, file).request();
-			if (!request.inventory().entrySet().containsAll(Built.of(plan.shape()).toMap().entrySet())) {
+			if (!request.inventory().fields().entrySet().containsAll(Built.of(plan.shape()).toMap().entrySet())) {
 				return false;
 			}
 			ClusterPlan alone = Advised.of(advisor, request)
@@ -80,7 +80,7 @@ final class OwnAnswers {
 			return alone != null && AnswersFile.values(alone).equals(AnswersFile.values(plan));
 		}
 		catch (IllegalArgumentException | InvalidAnswersException | InvalidInventoryException
-				| SmallZip.RefusedException ex) {
+				| ScriptZip.RefusedException ex) {
 			return false;
 		}
 	}

@@ -98,6 +98,7 @@ class OwnSettingsTests {
 			.read(AnswersYaml.NAME, Components.bundle(own.plan(), Map.of()).file("answers.yaml").bytes())
 			.request()
 			.inventory()
+			.fields()
 			.get("postgresqlSettings");
 
 		assertThat(config(own).at("/postgresql/parameters/log_line_prefix").asString()).isEqualTo(value);

@@ -59,7 +59,7 @@ class WitnessBackupsTests {
 		assertThat(bundle.file("report.md").text().split("## Why this design", 2)[0]).doesNotContain("+ 1 for backups",
 				"backup1", existing("and a backup host"), said("verdict.hosts.beside-backups"));
 		assertThat(saved.answers()).containsEntry("backups", "witness");
-		assertThat(Components.fingerprint(ADVISOR.consult(saved.answers(), saved.inventory()).plan()))
+		assertThat(Components.fingerprint(ADVISOR.consult(saved.answers(), saved.inventory().fields()).plan()))
 			.isEqualTo(Components.fingerprint(first.plan()));
 		assertThat(ADVISOR.withExampleAddresses(first).plan().allHosts()).hasSameSizeAs(first.plan().allHosts());
 	}

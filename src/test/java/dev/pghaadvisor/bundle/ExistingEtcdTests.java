@@ -83,7 +83,8 @@ class ExistingEtcdTests {
 	}
 
 	private static List<String> warnings(String packages) {
-		return Reviews.ADVISOR.consult(Map.of("etcd", "existing", "packages", packages), PLAIN.request().inventory())
+		return Reviews.ADVISOR
+			.consult(Map.of("etcd", "existing", "packages", packages), PLAIN.request().inventory().fields())
 			.warnings()
 			.stream()
 			.map(Finding::rule)

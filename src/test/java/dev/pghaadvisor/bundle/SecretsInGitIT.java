@@ -42,7 +42,8 @@ class SecretsInGitIT {
 	@Test
 	void credentialsThatUsersSupply() throws IOException {
 		check(Persona.BRANCH_OFFICE.sample()
-			.with(Map.of("backups", "s3", "existing-data", "other"), Sample.EXISTING_ETCD.request().inventory())
+			.with(Map.of("backups", "s3", "existing-data", "other"),
+					Sample.EXISTING_ETCD.request().inventory().fields())
 			.bundle(),
 				OWN_CA + """
 						mkdir -p secrets/etcd

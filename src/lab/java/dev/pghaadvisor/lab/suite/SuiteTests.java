@@ -44,7 +44,7 @@ class SuiteTests {
 	@Requires(Requirement.BASH)
 	void aSuiteHasAClusterAndValidScripts(String name) throws IOException {
 		Suite suite = Suite.scripted(name);
-		assertThat(ADVISOR.consult(suite.request().answers(), suite.request().inventory()).plan()).isNotNull();
+		assertThat(ADVISOR.consult(suite.request().answers(), suite.request().inventory().fields()).plan()).isNotNull();
 		assertThat(suite.purpose()).as("the comment in the first line of answers.yaml").endsWith(".");
 		assertThat(suite.scripts()).isNotEmpty();
 		for (String script : suite.scripts()) {

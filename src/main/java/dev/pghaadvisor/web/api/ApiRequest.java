@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.shape.BundleKind;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Named;
@@ -172,7 +173,8 @@ final class ApiRequest {
 			throw ApiRefusal.badRequest("The request doesn't match the documented format.",
 					errors.stream().limit(MAX_ERRORS).toList());
 		}
-		return new ClusterRequest(answers, inventory, root.path(RULES_VERSION).stringValue(null), files.orElseThrow());
+		return new ClusterRequest(answers, InventoryRequest.of(inventory), root.path(RULES_VERSION).stringValue(null),
+				files.orElseThrow());
 	}
 
 	private static Map<String, String> answers(JsonNode node, List<InputError> errors) {

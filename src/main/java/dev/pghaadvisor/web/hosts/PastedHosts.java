@@ -30,7 +30,7 @@ public record PastedHosts(List<PastedHost> hosts, List<Message> skipped, Message
 		if (text.length() > LONGEST) {
 			throw new InvalidInputException(Message.of("hosts.text-too-long", LONGEST));
 		}
-		String plain = Markup.withoutBrackets(Normalizer.normalize(text, Normalizer.Form.NFKC))
+		String plain = PasteFormatting.withoutBrackets(Normalizer.normalize(text, Normalizer.Form.NFKC))
 			.replaceAll("[\\ufeff\\u200b]|\\e\\[[0-9;]*m|(?m)^```.*", "")
 			.replaceAll("[\\u201c\\u201d\\u201e]", "\"")
 			.replaceAll("\\R", "\n");
@@ -40,7 +40,7 @@ public record PastedHosts(List<PastedHost> hosts, List<Message> skipped, Message
 			lines.forEach(listing::noteComment);
 		}
 		else {
-			List<String> bare = Markup.withoutStyles(lines, listing);
+			List<String> bare = PasteFormatting.withoutStyles(lines, listing);
 			if (!TableReader.read(bare, listing)) {
 				new LineReader(listing, bare).read();
 			}
@@ -52,7 +52,8 @@ public record PastedHosts(List<PastedHost> hosts, List<Message> skipped, Message
 		if (pasted.hosts.stream()
 			.allMatch((host) -> host.question().isEmpty() && "".equals(host.fields().get("address")))
 				&& listing.hosts().stream().allMatch((host) -> host.groups().isEmpty())) {
-			throw new InvalidInputException(Message.of("hosts.no-addresses"));
+			throw new InvalidInputException(
+					Message.of(Addresses.ANYWHERE.test(plain) ? "hosts.no-host-lines" : "hosts.no-addresses"));
 		}
 		if (pasted.hosts.stream().allMatch(PastedHost::isBackupHost)) {
 			throw new InvalidInputException(Message.of("hosts.all-unrelated"));

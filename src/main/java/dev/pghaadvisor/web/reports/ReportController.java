@@ -129,8 +129,9 @@ class ReportController {
 					report.rulesVersion());
 			model.addAttribute("running",
 					JsonMapper.shared()
-						.writeValueAsString(new TreeMap<>(Map.of("answers", answers, "inventory", recorded.inventory(),
-								FilesParameter.NAME, report.kind().id(), "rulesVersion", report.rulesVersion()))));
+						.writeValueAsString(new TreeMap<>(Map.of("answers", answers, "inventory",
+								recorded.inventory().fields(), FilesParameter.NAME, report.kind().id(), "rulesVersion",
+								report.rulesVersion()))));
 		}
 	}
 

@@ -18,7 +18,7 @@ import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.text.Message;
 import dev.pghaadvisor.web.input.FormField;
 import dev.pghaadvisor.web.input.HostRow;
-import dev.pghaadvisor.web.input.HostSheet;
+import dev.pghaadvisor.web.input.PostedForm;
 import dev.pghaadvisor.web.input.SiteRows;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,7 @@ record HostFields(String name, Message legend, String site, List<FormField> main
 		String prefix = site.name(index) + ".";
 		BiFunction<InventoryField<?>, String, FormField> input = (field, sample) -> reader.field(prefix + field.id(),
 				field, row.value(field.id()), sample);
-		HostSheet.SHARED.stream()
+		PostedForm.SHARED.stream()
 			.filter((field) -> row.value(field.id()).isBlank())
 			.forEach((field) -> reader.move(prefix + field.id(), (error) -> field.id()));
 		List<FormField> main = List.of(input.apply(InventoryFields.HOST_NAME, site.hostName(index)),
@@ -69,12 +69,13 @@ record HostFields(String name, Message legend, String site, List<FormField> main
 	}
 
 	private static Message legend(SiteRows site, int index) {
-		HostRow row = site.rows().get(index);
-		if (row.roles().isEmpty() && !site.isSecond()) {
-			return Message.of("row.hosts.open", index + 1);
+		if (site.rows().get(index).isBackup()) {
+			return Message.of("row." + site.prefix() + ".backup", index + 1);
 		}
-		String kind = (site.members().size() == 1 && !row.isBackup()) ? "server" : site.kind(row);
-		return Message.of("row." + site.prefix() + "." + kind, index + 1);
+		if (site.members().size() == 1) {
+			return Message.of("row." + site.prefix() + ".server");
+		}
+		return Message.of(site.isSecond() ? "row.standby.pg" : "row.hosts.open", index + 1);
 	}
 
 	public List<FormField> fields() {

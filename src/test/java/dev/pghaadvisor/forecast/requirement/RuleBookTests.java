@@ -9,13 +9,14 @@ import java.util.Optional;
 import java.util.Set;
 
 import dev.pghaadvisor.advice.Recommendations;
-import dev.pghaadvisor.advice.intent.Intent;
+import dev.pghaadvisor.advice.intent.ParsedRequest;
 import dev.pghaadvisor.component.Components;
 import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.outage.Forecasts;
 import dev.pghaadvisor.forecast.outage.OutageBound;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.inventory.Inventory;
+import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.shape.Shape;
 import dev.pghaadvisor.questionnaire.Answers;
 import dev.pghaadvisor.questionnaire.Option;
@@ -124,9 +125,9 @@ class RuleBookTests {
 	}
 
 	private static Optional<ClusterPlan> plan(Map<String, String> answers) {
-		return Optional.ofNullable(
-				Recommendations.ADVISOR.evaluate(Intent.of(Answers.recorded(BOOK.questionnaire(), answers), Map.of()))
-					.plan());
+		return Optional.ofNullable(Recommendations.ADVISOR
+			.evaluate(ParsedRequest.of(Answers.recorded(BOOK.questionnaire(), answers), InventoryRequest.EMPTY))
+			.plan());
 	}
 
 }

@@ -10,8 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import org.springframework.util.MultiValueMap;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The answers decide the cluster, and carried addresses fill it. */
@@ -83,7 +81,7 @@ class UnusedHostsTests {
 	private Draft answering(Map<String, String> fields, String answers) {
 		Map<String, String> form = new HashMap<>(fields);
 		form.put("instead", "/advice?" + answers);
-		return this.drafts.ofForm(MultiValueMap.fromSingleValue(form));
+		return this.drafts.ofForm(FormValues.of(form));
 	}
 
 }

@@ -6,19 +6,18 @@ import java.util.Map;
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Recommendation;
 import dev.pghaadvisor.advice.Recommendations;
-import dev.pghaadvisor.advice.SmallZip;
+import dev.pghaadvisor.advice.ScriptZip;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.report.ReportWriter;
 import dev.pghaadvisor.store.Snapshot;
 import dev.pghaadvisor.store.StoredFiles;
 import dev.pghaadvisor.store.StoredReport;
 import dev.pghaadvisor.web.input.Drafts;
+import dev.pghaadvisor.web.input.FormValues;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
-
-import org.springframework.util.MultiValueMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,7 +37,7 @@ class RevisionTests {
 				Map.of("size", size, "entry", entry));
 
 		Map<String, String> fields = revision(then, Map.of()).fields(true);
-		ClusterPlan now = this.drafts.ofForm(MultiValueMap.fromSingleValue(fields)).recommendation().plan();
+		ClusterPlan now = this.drafts.ofForm(FormValues.of(fields)).recommendation().plan();
 
 		assertThat(now.shape()).isEqualTo(then.plan().shape());
 		assertThat(now.advice().answers().options()).isEqualTo(then.advice().answers().options());
@@ -58,7 +57,7 @@ class RevisionTests {
 		return new Revision(ADVISOR, this.drafts,
 				new StoredReport("token", Instant.EPOCH, "earlier", "earlier",
 						new Snapshot(JsonMapper.shared().valueToTree(new ReportWriter(ADVISOR).view(then))),
-						then.advice().answers().unusual(), then.inventory(), null, null, SmallZip.NONE, entered,
+						then.advice().answers().unusual(), then.inventory(), null, null, ScriptZip.NONE, entered,
 						new StoredFiles(new byte[0])));
 	}
 

@@ -109,11 +109,15 @@ class DraftIT extends BrowserTest {
 	}
 
 	/**
-	 * A stored page has text where a live one has a button, with other spaces around it, and
-	 * no buttons in its chart.
+	 * A stored page has text where a live one has a button, with other spaces around it,
+	 * and no buttons in its chart.
 	 */
 	private static List<String> cluster(Page page) {
-		return page.locator(CLUSTER).allTextContents().stream().map((text) -> text.replaceAll("\\s+", " ").replace("Plan this ", "")).toList();
+		return page.locator(CLUSTER)
+			.allTextContents()
+			.stream()
+			.map((text) -> text.replaceAll("\\s+", " ").replace("Plan this ", ""))
+			.toList();
 	}
 
 	private static void typeSize(Page page, String gigabytes) {

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.ZipFile;
 
 import dev.pghaadvisor.bundle.Sample;
 import dev.pghaadvisor.questionnaire.InputError;
@@ -26,6 +25,7 @@ import org.springframework.test.web.servlet.assertj.MvcTestResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.contentOf;
 
 /** A line that is deleted from a generated answers.yaml must not become a default. */
 @PagesTest
@@ -37,8 +37,8 @@ class DeletedAnswerTests {
 	private MockMvcTester mvc;
 
 	static Stream<String> generatedFiles() throws IOException {
-		try (Stream<Path> zips = Files.list(Path.of("src/lab/releases"))) {
-			List<String> earlier = zips.sorted().map(DeletedAnswerTests::answersIn).toList();
+		try (Stream<Path> files = Files.list(Path.of("src/test/resources/stored/generated-answers"))) {
+			List<String> earlier = files.sorted().map((file) -> contentOf(file.toFile(), StandardCharsets.UTF_8)).toList();
 			return Stream.concat(earlier.stream(), Stream.of(today()));
 		}
 	}
@@ -109,16 +109,6 @@ class DeletedAnswerTests {
 
 	private static AnswersYaml read(String file) {
 		return AnswersYaml.read(AnswersYaml.NAME, file.getBytes(StandardCharsets.UTF_8));
-	}
-
-	private static String answersIn(Path zip) {
-		try (ZipFile files = new ZipFile(zip.toFile())) {
-			var entry = files.stream().filter((one) -> one.getName().matches("[^/]+/answers[.]yaml")).findFirst();
-			return new String(files.getInputStream(entry.orElseThrow()).readAllBytes(), StandardCharsets.UTF_8);
-		}
-		catch (IOException ex) {
-			throw new IllegalStateException("Cannot read " + zip, ex);
-		}
 	}
 
 }

@@ -38,7 +38,9 @@ class DeletedAnswerTests {
 
 	static Stream<String> generatedFiles() throws IOException {
 		try (Stream<Path> files = Files.list(Path.of("src/test/resources/stored/generated-answers"))) {
-			List<String> earlier = files.sorted().map((file) -> contentOf(file.toFile(), StandardCharsets.UTF_8)).toList();
+			List<String> earlier = files.sorted()
+				.map((file) -> contentOf(file.toFile(), StandardCharsets.UTF_8))
+				.toList();
 			return Stream.concat(earlier.stream(), Stream.of(today()));
 		}
 	}

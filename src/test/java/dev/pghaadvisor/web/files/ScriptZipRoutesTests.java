@@ -1,6 +1,5 @@
 package dev.pghaadvisor.web.files;
 
-
 import dev.pghaadvisor.support.Exhaustive;
 import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;

@@ -16,14 +16,12 @@ import dev.pghaadvisor.web.input.FormValues;
  * What the user has entered for changes that aren't previewed yet. All changes share one
  * form, so that previewing one loses nothing of the others.
  *
- * @param values the fields by name, without texts that the user left as they were
+ * @param values the fields by name, without those that the user left as they were
  * @param declined the suggestions that the user has unticked
  */
 record Unsent(Map<String, String> values, List<String> declined) {
 
 	static final Unsent NOTHING = new Unsent(Map.of(), List.of());
-
-	private static final List<String> CHOICES = List.of("host", "backups", "pooler");
 
 	Unsent {
 		values = Collections.unmodifiableMap(new HashMap<>(values));
@@ -34,10 +32,10 @@ record Unsent(Map<String, String> values, List<String> declined) {
 	 * @param shown the change that the submitted page showed
 	 */
 	static Unsent of(FormValues form, PendingChange shown) {
-		Map<String, String> filled = Map.of("postgresqlSettings", shown.ownSettings(), "edited", shown.wantedText());
+		Map<String, String> filled = Map.of("postgresqlSettings", shown.ownSettings(), "edited", shown.wantedText(),
+				"host", shown.plan().hosts().getFirst().name().value(), "backups", "host", "pooler", "session");
 		Map<String, String> values = form
-			.only((name) -> CHOICES.contains(name)
-					|| Stream.of(Action.values()).anyMatch((action) -> action.texts().contains(name)))
+			.only((name) -> Stream.of(Action.values()).anyMatch((action) -> action.fields().contains(name)))
 			.toMap();
 		values.replaceAll((name, value) -> Printable.seen(value).replace("\r\n", "\n"));
 		values.entrySet()
@@ -49,14 +47,14 @@ record Unsent(Map<String, String> values, List<String> declined) {
 
 	Unsent without(Action previewed) {
 		Map<String, String> rest = new HashMap<>(this.values);
-		previewed.texts().forEach(rest::remove);
+		previewed.fields().forEach(rest::remove);
 		return new Unsent(rest, this.declined);
 	}
 
-	/** The ids of the changes that have typed text. */
+	/** The ids of the changes that the user has begun to fill in. */
 	public List<String> begun() {
 		return Stream.of(Action.values())
-			.filter((action) -> action.texts().stream().anyMatch(this.values::containsKey))
+			.filter((action) -> action.fields().stream().anyMatch(this.values::containsKey))
 			.map(Action::id)
 			.toList();
 	}

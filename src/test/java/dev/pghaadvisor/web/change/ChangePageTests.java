@@ -164,6 +164,15 @@ class ChangePageTests {
 	}
 
 	@Test
+	void aChoiceThatIsNotPreviewedHoldsTheDownloadBackToo() {
+		String pending = "wanted=" + RUNNING.replace("design: simple", "design: full") + "&download=yes&";
+		assertThat(post(pending + "pooler=transaction")).hasStatus(400)
+			.bodyText()
+			.containsSubsequence(said("change.unsent"), "href=\"#do-pooler\"");
+		assertThat(post(pending + "pooler=session&backups=host&host=pg1")).hasStatusOk();
+	}
+
+	@Test
 	void thePreviewHasWordsUnitsAndCommandsToCopy() {
 		assertThat(post("do=full")).bodyText()
 			.contains("pg1 will run PostgreSQL + etcd + HAProxy instead of PostgreSQL + etcd.", "data-copy=")

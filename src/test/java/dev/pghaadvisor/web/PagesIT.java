@@ -151,6 +151,8 @@ class PagesIT extends BrowserTest {
 			show(page, ColorScheme.LIGHT, PHONE, 740);
 			picture(page, name + "-phone");
 			note(problems, name + " on a phone", tooWide(page));
+			// Axe faults any input that happens to be scrolled half under a bottom bar.
+			page.evaluate("scrollTo(0, document.documentElement.scrollHeight)");
 			note(problems, name + " under a finger", Axe.violations(page, "target-size"));
 		});
 		assertThat(problems).isEmpty();

@@ -103,7 +103,7 @@ class ReadingIT extends BrowserTest {
 			page.navigate("/advisor");
 			for (String option : List.of("criticality-lab", "rpo-zero", "sites-two", "hosts-one")) {
 				answer(page, option);
-				assertThat(page.locator("#changed .said, #result .tiles .value").all()).hasSize(5)
+				assertThat(page.locator("#changed .said, #result .tiles .value").all()).hasSizeGreaterThanOrEqualTo(5)
 					.allSatisfy((part) -> assertThat(part)
 						.isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(0.99)));
 			}

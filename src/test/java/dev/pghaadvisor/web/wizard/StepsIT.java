@@ -45,7 +45,7 @@ class StepsIT extends BrowserTest {
 		steps.navigate("/advisor");
 		for (String step : STEPS) {
 			assertThat(steps.locator("#topic-" + step)).isVisible();
-			List<Locator> questions = steps.locator(".topic > .ask:has(.options):visible").all();
+			List<Locator> questions = steps.locator(".topic > .ask:has(" + OTHER_OPTIONS + "):visible").all();
 			List<Locator> options = questions.get(random.nextInt(questions.size())).locator(OTHER_OPTIONS).all();
 			Locator option = options.get(random.nextInt(options.size()));
 			String id = option.getAttribute("id");

@@ -13,6 +13,7 @@ import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.availability.Availability;
 import dev.pghaadvisor.forecast.availability.Event;
 import dev.pghaadvisor.forecast.availability.Promise;
+import dev.pghaadvisor.forecast.survival.DataLoss;
 import dev.pghaadvisor.report.drawing.FailureChart;
 import dev.pghaadvisor.report.failures.Durations;
 import dev.pghaadvisor.report.view.DowntimeChart;
@@ -138,7 +139,12 @@ public final class DowntimeBars {
 		if (cluster.plan().unsafeSettings().contains("fsync")) {
 			return Message.of("loss.no-bound");
 		}
-		return cluster.shape().single() ? cluster.serverLoss().words() : cluster.loss().words();
+		if (cluster.shape().single()) {
+			return cluster.serverLoss().words();
+		}
+		// The bound only holds at peak load, and the other options show their usual loss.
+		DataLoss loss = cluster.loss();
+		return (loss.possible() && !loss.rare()) ? Message.of("tile.under-a-second") : loss.words();
 	}
 
 }

@@ -23,6 +23,7 @@ import dev.pghaadvisor.report.view.Replay;
 import dev.pghaadvisor.rules.Advice;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.rules.Effect;
+import dev.pghaadvisor.rules.Finding;
 import dev.pghaadvisor.text.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -153,10 +154,14 @@ public final class DesignCards {
 		}
 		return new Arguments(this.recommendation.advice()).strongest(other.other())
 			.filter((one) -> one.effect() instanceof Effect.RequireFull)
-			.map((one) -> one.answers().keySet().iterator().next())
-			.map((question) -> Message.of("card.needs-haproxy",
-					AnswerWords.said(this.recommendation.advice().answers().answer(question)).words()))
+			.map((one) -> Message.find("card.ruled-out." + one.rule()).orElseGet(() -> needsHaproxy(one)))
 			.orElse(Message.of("card.does-not-fit"));
+	}
+
+	private Message needsHaproxy(Finding rule) {
+		String question = rule.answers().keySet().iterator().next();
+		return Message.of("card.needs-haproxy",
+				AnswerWords.said(this.recommendation.advice().answers().answer(question)).words());
 	}
 
 	private boolean isPossible(Design other) {

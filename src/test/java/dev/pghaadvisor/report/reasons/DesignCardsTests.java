@@ -64,8 +64,14 @@ class DesignCardsTests {
 		assertThat(buildable.because().english()).contains(Sentences.said("said.read-scaling.now"));
 		assertThat(buildable.costs()).extracting(Message::key).contains("card.reads.leader");
 		Comparison.Card impossible = compare("network=routed").cards().getLast();
-		assertThat(impossible.because().english()).contains("Several subnets");
+		assertThat(impossible.because().english()).contains("one subnet", "a load balancer", "a host list");
 		assertThat(impossible.timelines()).isEmpty();
+	}
+
+	@Test
+	void haproxyIsNotSaidToKeepConnections() {
+		assertThat(compare("failover-errors=not-tolerated").cards().getLast().because().english())
+			.contains("breaks the same connections");
 	}
 
 	@Test

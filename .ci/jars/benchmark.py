@@ -35,10 +35,19 @@ KINDS: Mapping[str, Callable[[Server, Answers, Answers], Request | None]] = {
     "advice API": lambda _, __, answers: Request.api("advice", answers),
     "zip": lambda _, __, answers: Request.api("bundle.zip", answers),
 }
+# A newcomer's way from the start page to a zip.
+FIRST_CLICKS: Mapping[str, Callable[[Answers], Request]] = {
+    "questions": lambda _: Request("/advisor"),
+    "recommendation": lambda answers: Request.page("/advice", answers),
+    "step three": lambda answers: Request.page("/advice/hosts", answers),
+    "zip": lambda answers: Request.page("/advice/bundle.zip", answers),
+}
+# The seconds in which they read the start page.
+READING = 5
 # The inputs that a browser submits.
 INPUT = re.compile(r'<input type="(?:hidden|text|checkbox(?=[^>]*checked))"[^>]*? name="([^"]+)" value="([^"]*)"')
 # The rows that --publish keeps.
-HEADLINE = re.compile(r"\|( \||---| first page| `bundle` on| peak|.*ordinary, median)")
+HEADLINE = re.compile(r"\|( \||---| first page| first clicks| `bundle` on| peak|.*ordinary, median)")
 # The samples of each row, for each jar.
 Samples = dict[str, dict[Path, list[float]]]
 
@@ -72,9 +81,9 @@ def shared_report(server: Server, answers: Answers) -> Request:
     return Request("/r/" + created.headers["Location"].rsplit("/", 1)[1])
 
 
-def changes(server: Server, count: int) -> Iterator[tuple[str, Answers, Answers]]:
+def changes(server: Server, count: int, seed: int) -> Iterator[tuple[str, Answers, Answers]]:
     """Seeded answers, before and after the last click. Hard ones have unmet requirements, and half have two sites."""
-    dice = random.Random(1)
+    dice = random.Random(seed)
     questions = server.questions()
     for number in range(2 * count):
         group = "hard" if number % 2 else "ordinary"
@@ -94,11 +103,32 @@ def processor_time(samples: list[float]) -> Iterator[None]:
     samples.append(sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before)
 
 
-def starts(jars: list[Path], rounds: int, port: int, samples: Samples) -> None:
-    for jar in jars * rounds:
+def milliseconds(server: Server, request: Request) -> float:
+    began = time.perf_counter()
+    status = server.send(request).status
+    # Answers that no design fits get no zip.
+    if status not in (200, 422):
+        raise SystemExit(f"Status {status} on port {server.port} for {request}")
+    return 1000 * (time.perf_counter() - began)
+
+
+def starts(jars: list[Path], options: argparse.Namespace, samples: Samples) -> None:
+    with serving(jars[0], options.port) as server:
+        seeded = (answers for group, _, answers in changes(server, 100, options.seed) if group == "ordinary")
+        with_zip = (answers for answers in seeded if server.send(Request.api("bundle.zip", answers)).status == 200)
+        newcomers = list(itertools.islice(with_zip, options.starts))
+    for answers, jar in itertools.product(newcomers, jars):
         began = time.perf_counter()
-        with processor_time(samples["start and stop, processor time (s)"][jar]), serving(jar, port, MEMORY):
+        with serving(jar, options.port, MEMORY) as server:
             samples["first page after `java -jar` (s)"][jar].append(time.perf_counter() - began)
+            time.sleep(READING)
+            clicks = {name: milliseconds(server, request(answers)) for name, request in FIRST_CLICKS.items()}
+        for name, took in clicks.items():
+            samples[f"first click, {name} (ms)"][jar].append(took)
+        samples["first clicks together (ms)"][jar].append(sum(clicks.values()))
+
+
+def commands(jars: list[Path], rounds: int, samples: Samples) -> None:
     for jar in jars * rounds:
         with tempfile.TemporaryDirectory() as work, processor_time(samples["`bundle`, processor time (s)"][jar]):
             began = time.perf_counter()
@@ -107,25 +137,20 @@ def starts(jars: list[Path], rounds: int, port: int, samples: Samples) -> None:
             samples["`bundle` on the command line (s)"][jar].append(time.perf_counter() - began)
 
 
-def requests(jars: list[Path], kinds: list[str], count: int, warm_up: int, port: int, samples: Samples) -> None:
+def requests(jars: list[Path], options: argparse.Namespace, samples: Samples) -> None:
     with contextlib.ExitStack() as stack:
-        servers = [(jar, stack.enter_context(serving(jar, port + at, MEMORY))) for at, jar in enumerate(jars)]
+        servers = [(jar, stack.enter_context(serving(jar, options.port + at, MEMORY))) for at, jar in enumerate(jars)]
         times: Samples = defaultdict(lambda: defaultdict(list))
-        for group, before, after in changes(servers[0][1], warm_up + count):
+        for group, before, after in changes(servers[0][1], options.warm_up + options.requests, options.seed):
             if group == "ordinary":
                 servers.reverse()
-            for kind, (jar, server) in itertools.product(kinds, servers):
+            for kind, (jar, server) in itertools.product(options.kinds, servers):
                 request = KINDS[kind](server, before, after)
                 if request:
-                    began = time.perf_counter()
-                    status = server.send(request).status
-                    times[f"{kind}, {group}"][jar].append(1000 * (time.perf_counter() - began))
-                    # Answers that no design fits get no zip.
-                    if status not in (200, 422):
-                        raise SystemExit(f"{jar}: status {status} for {request}")
+                    times[f"{kind}, {group}"][jar].append(milliseconds(server, request))
         for kind in sorted(times):
             for jar in jars:
-                percentiles = statistics.quantiles(times[kind][jar][warm_up:], n=100, method="inclusive")
+                percentiles = statistics.quantiles(times[kind][jar][options.warm_up :], n=100, method="inclusive")
                 samples[f"{kind}, median (ms)"][jar].append(percentiles[49])
                 samples[f"{kind}, p95 (ms)"][jar].append(percentiles[94])
         for jar, server in servers:
@@ -150,13 +175,16 @@ def main() -> None:
     parser.add_argument("--requests", type=int, default=50, help="ordinary and hard requests of each kind")
     parser.add_argument("--warm-up", type=int, default=20, help="requests of each kind before those")
     parser.add_argument("--kinds", nargs="+", choices=KINDS, default=list(KINDS), help="the requests to measure")
+    parser.add_argument("--seed", type=int, default=1, help="chooses the answers")
     parser.add_argument("--port", type=int, default=18098, help="the first of one port for each jar")
     parser.add_argument("--publish", type=Path, help="a Markdown page whose table gets the last jar's results")
     options = parser.parse_args()
     samples: Samples = defaultdict(lambda: defaultdict(list))
-    starts(options.jars, options.starts, options.port, samples)
+    if options.starts:
+        starts(options.jars, options, samples)
+        commands(options.jars, options.starts, samples)
     if options.requests:
-        requests(options.jars, options.kinds, options.requests, options.warm_up, options.port, samples)
+        requests(options.jars, options, samples)
     results = "".join(f"{row}\n" for row in table(options.jars, samples))
     print(results, end="")
     if options.publish:

@@ -29,9 +29,6 @@
 		<commons-net.version>3.13.0</commons-net.version>
 		<bucket4j.version>8.24.0</bucket4j.version>
 		<error-prone.version>2.54.0</error-prone.version>
-		<!-- H2 2.5 can lose synced commits in a crash (OnDiskTests), and 2.4 and 2.5 can't read each other's
-		     unfinished rows (OlderStoreIT). -->
-		<h2.version>2.6.260</h2.version>
 		<htmx.version>2.0.11</htmx.version>
 		<java-diff-utils.version>4.18</java-diff-utils.version>
 		<jte.version>3.2.5</jte.version>
@@ -43,6 +40,20 @@
 		<spring-javaformat.version>0.0.48</spring-javaformat.version>
 		<springdoc.version>3.4.0</springdoc.version>
 		<swagger.version>2.2.56</swagger.version>
+
+		<!-- These releases are newer than Spring Boot's. JUnit keeps Boot's version, because Spring's test support builds on it. -->
+		<awaitility.version>4.4.1</awaitility.version>
+		<build-helper-maven-plugin.version>3.8.0</build-helper-maven-plugin.version>
+		<commons-codec.version>1.23.0</commons-codec.version>
+		<flyway.version>13.15.0</flyway.version>
+		<!-- H2 2.5 can lose synced commits in a crash (OnDiskTests), and 2.4 and 2.5 can't read each other's
+		     unfinished rows (OlderStoreIT). -->
+		<h2.version>2.6.260</h2.version>
+		<jackson-2-bom.version>2.23.1</jackson-2-bom.version>
+		<jackson-bom.version>3.3.1</jackson-bom.version>
+		<logback.version>1.6.10</logback.version>
+		<maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
+		<thymeleaf.version>3.1.8.RELEASE</thymeleaf.version>
 	</properties>
 
 	<dependencyManagement>

@@ -82,7 +82,7 @@ class YamlReaderTests {
 		assertThat(this.yaml.problems()).containsExactly("a.yaml:6:3: 'one': This name is already used in a.yaml",
 				"a.yaml:2:20: 'two': 'size' needs a whole number", "a.yaml:3:31: 'three': 'tags' needs a list",
 				"a.yaml:4:3: 'four': Missing 'tags' beside id, size",
-				"a.yaml:5:3: 'five': Missing 'size' beside id, sice, tags",
+				"a.yaml:5:21: 'five': Unknown key 'sice': did you mean 'size'? (valid: id, size, tags)",
 				"a.yaml:7:28: 'six': Unknown key 'tag': did you mean 'tags'? (valid: id, size, tags)");
 	}
 

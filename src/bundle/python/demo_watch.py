@@ -178,7 +178,9 @@ class Client:
         if not self.writes.outages or now - self.writes.last > SHORTEST_OUTAGE:
             return []
         outages = list(self.writes.outages)
-        began, ended = outages[0][0], outages[-1][1]
+        # A busy laptop can cause a short gap just before an experiment, so the longest outage starts the clock.
+        began, _ = max(outages, key=lambda outage: outage[1] - outage[0])
+        ended = outages[-1][1]
         if now - ended < GRACE_SECONDS and any(one.error_since(began) is None for one in self.queries.values()):
             return []
         gaps = " and ".join(f"{end - start:.0f} s" for start, end in outages)

@@ -45,6 +45,24 @@ class SummaryTests(HostTest):
     def test_two_gaps_are_both_named(self):
         self.assertIn("for 30 s and 2 s.", client(136, outages=[(100, 130), (133, 135)]).summary(136)[0])
 
+    def test_an_earlier_short_gap_doesnt_start_the_clock(self) -> None:
+        seen = client(
+            141,
+            Probe(last=141, outages=[(94, 96)]),
+            outages=[(94, 96), (100, 130)],
+            freed=WaitingQuery("", sent=139, errors=[105]),
+            hanging=WaitingQuery("", sent=98, errors=[95]),
+        )
+        self.assertEqual(
+            seen.summary(141),
+            [
+                "Writes stopped for 2 s and 30 s. Lost so far: 0 of 9 commits.",
+                "Reads kept working.",
+                "Waiting query, freed: error after 5 s",
+                "Waiting query, hanging: STILL WAITING after 41 s",
+            ],
+        )
+
     def test_nothing_is_summed_up_while_writes_fail(self):
         self.assertEqual(client(131).summary(150), [])
 

@@ -51,7 +51,9 @@ class ManualController {
 
 	@GetMapping("/manual/{name:[a-z-]+[.]md}")
 	String page(@PathVariable String name, Model model) throws IOException {
-		String html = MarkdownPage.html(text(name), ManualController::relink);
+		String text = text(name);
+		// The template puts the table of contents between the title and the rest.
+		String html = MarkdownPage.html(text.substring(text.indexOf('\n')), ManualController::relink);
 		// The only raw HTML is line breaks, in the tables of the test lab's records.
 		model.addAttribute("prose", html.replace("&lt;br&gt;", "<br>"));
 		Map<String, String> sections = new LinkedHashMap<>();

@@ -130,9 +130,10 @@ class ManualPagesTests {
 	}
 
 	@Test
-	void theSideListHasTheSectionsOfTheOpenPage() {
+	void aPageListsItsSectionsBelowItsTitle() {
 		assertThat(this.mvc.get().uri("/manual/forecast.md")).bodyText()
-			.contains("<a href=\"#hardware\">Hardware</a>", "<h3 id=\"hardware\">");
+			.containsSubsequence("<h2>Forecasts</h2>", "<a href=\"#hardware\">Hardware</a>", "The advisor predicts",
+					"<h3 id=\"hardware\">");
 	}
 
 }

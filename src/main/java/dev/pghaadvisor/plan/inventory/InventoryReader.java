@@ -93,14 +93,23 @@ final class InventoryReader {
 	 * @throws FieldLines.Refusal with the first error
 	 */
 	HostEntry readListedHost(Map<String, Object> host) {
-		InventoryReader reader = new InventoryReader(this.shape, this.cluster, "", host, Map.of(), new FieldErrors(),
-				this.subnets);
-		HostEntry entry = new HostEntry(reader.readAll(InventoryFields.ofHost()));
-		if (!reader.errors.all().isEmpty()) {
-			InputError error = reader.errors.all().get(0);
+		FieldErrors own = new FieldErrors();
+		HostEntry entry = readWithoutExamples("", host, own);
+		if (!own.all().isEmpty()) {
+			InputError error = own.all().get(0);
 			throw new FieldLines.Refusal(error.reason(), error.expected().get(0));
 		}
 		return entry;
+	}
+
+	/** Reads a host of the second site, whose errors start with the prefix. */
+	HostEntry readRow(String prefix, Map<?, ?> host) {
+		return readWithoutExamples(prefix, host, this.errors);
+	}
+
+	private HostEntry readWithoutExamples(String prefix, Map<?, ?> host, FieldErrors errors) {
+		return new HostEntry(new InventoryReader(this.shape, this.cluster, prefix, host, Map.of(), errors, this.subnets)
+			.readAll(InventoryFields.ofHost()));
 	}
 
 	private void rejectUnknown(List<InventoryField<?>> fields, List<String> others) {

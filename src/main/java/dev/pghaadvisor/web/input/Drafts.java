@@ -152,7 +152,7 @@ public class Drafts {
 			inventory = inventory.without(List.of(InventoryFields.HOSTS.id()));
 		}
 		if (form != null && !form.second().rows().isEmpty()) {
-			inventory = inventory.with(new FormInventory(form).exampleStandby());
+			inventory = new FormInventory(form).withExampleStandby(inventory);
 		}
 		try {
 			Recommendation examples = example(given, inventory);

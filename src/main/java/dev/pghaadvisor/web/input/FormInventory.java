@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import dev.pghaadvisor.plan.inventory.HostRequest;
 import dev.pghaadvisor.plan.inventory.InventoryField;
@@ -14,12 +12,12 @@ import dev.pghaadvisor.plan.inventory.InventoryRequest;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.yaml.PlainText;
 
 /** The inventory that a form asks for, with defaults in place of empty fields. */
 record FormInventory(PostedForm form) {
 
-	private static final String EXAMPLE_VIP = "198.51.100.100/24";
+	private static final Map<String, String> EXAMPLE_VIP = Map.of(InventoryFields.STANDBY_VIP.id(),
+			"198.51.100.100/24");
 
 	InventoryRequest request(boolean running) {
 		FormValues values = this.form.values();
@@ -49,19 +47,27 @@ record FormInventory(PostedForm form) {
 		if (request.has(InventoryFields.STANDBY_HOSTS) || this.form.isEmpty() && this.form.second().isSuggested()) {
 			return request;
 		}
-		return request.with(InventoryFields.STANDBY_HOSTS, lines(this.form.second()))
-			.withDefaults(this.form.isEmpty() ? Map.of(InventoryFields.STANDBY_VIP.id(), EXAMPLE_VIP) : Map.of());
+		SiteRows site = this.form.second();
+		return request
+			.withStandbyHosts(site.positions()
+				.filter((index) -> isUsed(site.rows().get(index)))
+				.mapToObj((index) -> completed(site, index).orElse("address", site.exampleAddress(index)))
+				// A paste can name a site, for which these rows have no input.
+				.map((row) -> HostRequest.of(row.with("site", "").filled()).withRoles(row.roles()))
+				.toList())
+			.withDefaults(this.form.isEmpty() ? EXAMPLE_VIP : Map.of());
 	}
 
-	/** A second site with the rows' roles and example addresses. */
-	Map<String, Object> exampleStandby() {
+	/** Adds a second site with the rows' roles and example addresses. */
+	InventoryRequest withExampleStandby(InventoryRequest request) {
 		SiteRows site = this.form.second();
-		List<String> lines = site.positions()
-			.filter((index) -> !site.rows().get(index).isBackup() || site.rows().get(index).has("address"))
-			.mapToObj((index) -> site.hostName(index) + " " + site.exampleAddress(index) + " roles="
-					+ String.join("+", site.rows().get(index).roleIds()))
-			.toList();
-		return Map.of(InventoryFields.STANDBY_HOSTS.id(), lines, InventoryFields.STANDBY_VIP.id(), EXAMPLE_VIP);
+		return request.with(EXAMPLE_VIP)
+			.withStandbyHosts(site.positions()
+				.filter((index) -> !site.rows().get(index).isBackup() || site.rows().get(index).has("address"))
+				.mapToObj((index) -> HostRequest
+					.of(Map.of("name", site.hostName(index), "address", site.exampleAddress(index)))
+					.withRoles(site.rows().get(index).roles()))
+				.toList());
 	}
 
 	private HostRow completed(SiteRows site, int index) {
@@ -70,26 +76,6 @@ record FormInventory(PostedForm form) {
 			row = row.orElse(field.id(), this.form.text(field.id()));
 		}
 		return row;
-	}
-
-	private String lines(SiteRows site) {
-		return site.positions().filter((index) -> isUsed(site.rows().get(index))).mapToObj((index) -> {
-			HostRow row = completed(site, index).orElse("address", site.exampleAddress(index));
-			return word(row, "name") + " " + word(row, "address")
-					+ Stream.of("sshAddress", "sshPort", "sshUser", "interface")
-						.filter(row::has)
-						.map((id) -> " " + id + "=" + word(row, id))
-						.collect(Collectors.joining())
-					+ " roles=" + String.join("+", row.roleIds());
-		}).collect(Collectors.joining("\n"));
-	}
-
-	/**
-	 * A separator becomes a character that no field accepts, so that the value stays one
-	 * word.
-	 */
-	private static String word(HostRow row, String id) {
-		return PlainText.of(row.value(id)).replaceAll("(?U)[\\s,;#=]", "?");
 	}
 
 	private static boolean isUsed(HostRow row) {

@@ -3,7 +3,6 @@ package dev.pghaadvisor.web.wizard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -94,9 +93,10 @@ final class FormReader {
 
 	/**
 	 * Shows a field's errors at another input, which is where the user typed the value.
+	 * @param from a regular expression, to whose groups {@code to} can refer
 	 */
-	void move(String from, Function<InputError, String> to) {
-		this.unplaced.replaceAll((error) -> error.field().equals(from) ? error.at(to.apply(error)) : error);
+	void move(String from, String to) {
+		this.unplaced.replaceAll((error) -> error.at(error.field().replaceFirst("^" + from + "$", to)));
 	}
 
 	private List<InputError> take(String name) {

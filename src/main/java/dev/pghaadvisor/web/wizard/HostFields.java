@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -45,7 +46,7 @@ record HostFields(String name, Message legend, String site, List<FormField> main
 				field, row.value(field.id()), sample);
 		PostedForm.SHARED.stream()
 			.filter((field) -> row.value(field.id()).isBlank())
-			.forEach((field) -> reader.move(prefix + field.id(), (error) -> field.id()));
+			.forEach((field) -> reader.move(Pattern.quote(prefix + field.id()), field.id()));
 		List<FormField> main = List.of(input.apply(InventoryFields.HOST_NAME, site.hostName(index)),
 				input.apply(InventoryFields.HOST_ADDRESS, site.exampleAddress(index)));
 		List<FormField> more = new ArrayList<>();

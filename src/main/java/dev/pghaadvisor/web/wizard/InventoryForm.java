@@ -17,7 +17,6 @@ import dev.pghaadvisor.plan.inventory.ImportedRole;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
-import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Prompt;
@@ -28,7 +27,6 @@ import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.FormField;
 import dev.pghaadvisor.web.input.FormValues;
 import dev.pghaadvisor.web.input.FormWriter;
-import dev.pghaadvisor.web.input.HostRow;
 import dev.pghaadvisor.web.input.KeptChoice;
 import dev.pghaadvisor.web.input.PostedForm;
 
@@ -116,24 +114,21 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	}
 
 	/**
-	 * The inventory knows the second site's rows as lines, and each host's SSH details as
-	 * its own.
+	 * The inventory has another name for the second site's rows, and knows each host's
+	 * SSH details as its own.
 	 */
 	private static void moveToRows(PostedForm sheet, FormReader reader) {
 		PostedForm.SHARED.stream()
 			.filter((field) -> sheet.text(PostedForm.ofBackupHost(field)).isBlank())
-			.forEach((field) -> reader.move(PostedForm.ofBackupHost(field), (error) -> field.id()));
+			.forEach((field) -> reader.move(PostedForm.ofBackupHost(field), field.id()));
 		String lines = InventoryFields.STANDBY_HOSTS.id();
 		if (!sheet.text(lines).isBlank()) {
 			return;
 		}
-		reader.move(lines, (error) -> sheet.second().name(0) + "." + StatedRoles.FIELD);
-		for (int index = 0; index < sheet.second().rows().size(); index++) {
-			String prefix = sheet.second().name(index) + ".";
-			HostRow row = sheet.second().rows().get(index);
-			boolean named = row.value("name").isBlank() || HostName.find(row.value("name")).isPresent();
-			reader.move(lines + "[" + index + "]", (error) -> prefix + (named ? "address" : "name"));
-		}
+		String rows = sheet.second().prefix();
+		reader.move(lines, sheet.second().name(0) + "." + StatedRoles.FIELD);
+		reader.move(lines + "(\\[\\d+])", rows + "$1.address");
+		reader.move(lines + "(\\[.+)", rows + "$1");
 	}
 
 	private static boolean isAsked(InventoryField<?> field, ClusterPlan plan, PostedForm sheet) {

@@ -13,6 +13,7 @@ import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -307,6 +308,27 @@ class HostTableTests {
 		assertThat(submit(form)).bodyText()
 			.contains("id=\"hosts-0-name-error\"")
 			.doesNotContain("db1-10.1.0.11", "db1?10");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			standby[1].name    | e\tf      | standby-1-name
+			standby[1].address | 10.9.0\t2 | standby-1-address
+			standby[1].address | 10.8.0.2  | standby-1-address
+			standby[1].sshPort | 2,2       | standby-1-sshPort
+			sshUser            | a=b       | sshUser
+			""")
+	void aStandbyRowsErrorIsAtItsInputAndQuotesWhatWasTyped(String field, String typed, String input)
+			throws IOException {
+		Map<String, String> form = fields(
+				paste("a 10.8.0.1\nb 10.8.0.2\nc 10.8.0.3\nd 10.9.0.1\ne 10.9.0.2\nf 10.9.0.3", "sites", "two",
+						"confirmHosts", "yes", "showHosts", "yes"));
+		form.putAll(Map.of("sites", "two", "standbyVip", "10.9.0.100", field, typed));
+		assertThat(submit(form)).hasStatus(400)
+			.bodyText()
+			.containsOnlyOnce("data-error=")
+			.contains("id=\"" + input + "-error\"")
+			.doesNotContain("e?f", "10.9.0?2", "2?2", "a?b");
 	}
 
 	@Test

@@ -237,6 +237,18 @@ class ChangePageTests {
 			.doesNotContain(said("action.clone"));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "db4, 198.51.100.11, Host 4: Address", "dr1, 192.0.2.14, Host 4: Name" })
+	void aNewHostIsBlamedForWhatTheStandbyAlreadyUses(String name, String address, String label) {
+		String running = RUNNING.replace("keepalived", "keepalived, standbyHosts: [dr1 198.51.100.11]")
+			.replace("business", "business, sites: distant, second-site: one");
+		assertThat(Forms.post(this.mvc, "/change", "running", running, "do", "add-host", "name", name, "address",
+				address))
+			.hasStatus(400)
+			.bodyText()
+			.contains(label, "is already entered under “Standby hosts”");
+	}
+
 	private MvcTestResult post(String fields) {
 		var request = this.mvc.post()
 			.uri("/change")

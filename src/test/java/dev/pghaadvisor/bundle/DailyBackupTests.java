@@ -47,9 +47,7 @@ class DailyBackupTests {
 			""")
 	void reportsItsProblemsAndKeepsTheLastCleanBackup(String before, String after, String refused, long latestEnd,
 			String taken, String problem) throws IOException {
-		StandIns host = new StandIns(this.folder);
-		host.add("daily",
-				Sample.DEFAULT_SCRIPT.bundle().file("hosts/backup1/usr/local/sbin/pg-ha-daily-backup").text());
+		StandIns host = backupHost();
 		host.add("pgbackrest", PGBACKREST.formatted(refused, after, latestEnd));
 		host.add("date", "#!/bin/sh\ncase $1 in +%u) echo 7 ;; *) echo 1000 ;; esac");
 		Files.writeString(this.folder.resolve("newest"), before);
@@ -71,9 +69,7 @@ class DailyBackupTests {
 			history,                  00000002.history
 			""")
 	void reportsAGapSinceTheLastBackupAndClosesIt(String removed, String gap) throws IOException {
-		StandIns host = new StandIns(this.folder);
-		host.add("daily",
-				Sample.DEFAULT_SCRIPT.bundle().file("hosts/backup1/usr/local/sbin/pg-ha-daily-backup").text());
+		StandIns host = backupHost();
 		host.add("pgbackrest",
 				"""
 						#!/bin/sh
@@ -107,13 +103,7 @@ class DailyBackupTests {
 			""")
 	void aMemberRecordsOnlyACompleteCheckAndFailsWhileItIsDamaged(String said, int status, boolean passes,
 			String recorded) throws IOException {
-		StandIns host = new StandIns(this.folder);
-		host.add("daily",
-				Sample.DEFAULT_SCRIPT.bundle()
-					.file("hosts/pg1/usr/local/sbin/pg-ha-daily-backup")
-					.text()
-					.replaceFirst("(?m)^data=.*", "data=.")
-					.replaceAll("/usr/\\S*/(psql|pg_isready)", "$1"));
+		StandIns host = member();
 		host.add("pg_isready", "#!/bin/sh");
 		host.add("psql", "#!/bin/sh\ncase $* in *BASE_BACKUP*) echo '%s' >&2; exit %d ;; *) cat */pg_ha_damaged ;; esac"
 			.formatted(Objects.toString(said, ""), status));
@@ -131,28 +121,20 @@ class DailyBackupTests {
 					unable to remove path,                                                     false, unable to remove path
 					""")
 	void expiryOnlyWaitsForADamagedBackupWithoutFailing(String error, boolean passes, String said) throws IOException {
-		StandIns host = new StandIns(this.folder);
-		String daily = Sample.DEFAULT_SCRIPT.bundle().file("hosts/backup1/usr/local/sbin/pg-ha-daily-backup").text();
-		host.add("daily", daily);
+		StandIns host = backupHost();
 		host.add("pgbackrest", PGBACKREST.formatted("none", "clean", 1000)
 			.replace("*expire)", "*expire) echo 'ERROR: [026]: %s' >&2; exit 104;".formatted(error)));
 		Files.writeString(this.folder.resolve("newest"), "clean");
 		assertThat(host.passes("daily 2>said")).isEqualTo(passes);
 		assertThat(this.folder.resolve("said")).content().contains(said);
-		assertThat(daily).doesNotContain("checksum-page-error ", "--no-checksum-page-error");
+		assertThat(script("backup1")).doesNotContain("checksum-page-error ", "--no-checksum-page-error");
 	}
 
 	/** PostgreSQL refuses the first connections, or drops the first check. */
 	@ParameterizedTest
 	@CsvSource({ "3, 0, true", "0, 1, true", "999, 0, false" })
 	void aCheckThatCannotRunYetIsNoFailure(int refusals, int interruptions, boolean checked) throws IOException {
-		StandIns host = new StandIns(this.folder);
-		host.add("daily",
-				Sample.DEFAULT_SCRIPT.bundle()
-					.file("hosts/pg1/usr/local/sbin/pg-ha-daily-backup")
-					.text()
-					.replaceFirst("(?m)^data=.*", "data=.")
-					.replaceAll("/usr/\\S*/(psql|pg_isready)", "$1"));
+		StandIns host = member();
 		host.add("sleep", "#!/bin/sh\necho >>waited");
 		host.add("pg_isready", "#!/bin/sh\n[ $(wc -l <waited) -ge %d ]".formatted(refusals));
 		host.add("psql", """
@@ -164,6 +146,25 @@ class DailyBackupTests {
 		Path record = Files.createDirectory(this.folder.resolve("pg_stat_tmp")).resolve("pg_ha_damaged");
 		assertThat(host.passes("daily")).isTrue();
 		assertThat(Files.exists(record)).isEqualTo(checked);
+	}
+
+	private StandIns backupHost() throws IOException {
+		return running(script("backup1"));
+	}
+
+	private StandIns member() throws IOException {
+		return running(
+				script("pg1").replaceFirst("(?m)^data=.*", "data=.").replaceAll("/usr/\\S*/(psql|pg_isready)", "$1"));
+	}
+
+	private StandIns running(String script) throws IOException {
+		StandIns host = new StandIns(this.folder);
+		host.add("daily", script);
+		return host;
+	}
+
+	private static String script(String host) {
+		return Sample.DEFAULT_SCRIPT.bundle().file("hosts/" + host + "/usr/local/sbin/pg-ha-daily-backup").text();
 	}
 
 }

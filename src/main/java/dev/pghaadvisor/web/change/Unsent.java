@@ -1,7 +1,6 @@
 package dev.pghaadvisor.web.change;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,7 @@ record Unsent(Map<String, String> values, List<String> declined) {
 	static final Unsent NOTHING = new Unsent(Map.of(), List.of());
 
 	Unsent {
-		values = Collections.unmodifiableMap(new HashMap<>(values));
+		values = Map.copyOf(values);
 		declined = List.copyOf(declined);
 	}
 
@@ -32,8 +31,7 @@ record Unsent(Map<String, String> values, List<String> declined) {
 	 * @param shown the change that the submitted page showed
 	 */
 	static Unsent of(FormValues form, PendingChange shown) {
-		Map<String, String> filled = Map.of("postgresqlSettings", shown.ownSettings(), "edited", shown.wantedText(),
-				"host", shown.plan().hosts().getFirst().name().value(), "backups", "host", "pooler", "session");
+		Map<String, String> filled = preselected(shown);
 		Map<String, String> values = form
 			.only((name) -> Stream.of(Action.values()).anyMatch((action) -> action.fields().contains(name)))
 			.toMap();
@@ -43,6 +41,18 @@ record Unsent(Map<String, String> values, List<String> declined) {
 		List<String> declined = new ArrayList<>(form.all("suggested"));
 		declined.removeAll(form.all("take"));
 		return new Unsent(values, declined);
+	}
+
+	private static Map<String, String> preselected(PendingChange shown) {
+		return Map.of("postgresqlSettings", shown.ownSettings(), "edited", shown.wantedText(), "host",
+				shown.plan().hosts().getFirst().name().value(), "backups", "host", "pooler", "session");
+	}
+
+	/** What the inputs show. */
+	Map<String, String> inputs(PendingChange shown) {
+		Map<String, String> inputs = new HashMap<>(preselected(shown));
+		inputs.putAll(this.values);
+		return inputs;
 	}
 
 	Unsent without(Action previewed) {

@@ -39,8 +39,6 @@ public record PostedForm(FormValues values, SiteRows first, SiteRows second, Pre
 
 	public static final String LATER = "standbyLater";
 
-	static final String EXAMPLE_VIP = "198.51.100.100/24";
-
 	/** Entered once for all hosts. */
 	public static final List<InventoryField<?>> SHARED = List.of(InventoryFields.HOST_SSH_USER,
 			InventoryFields.HOST_SSH_PORT);

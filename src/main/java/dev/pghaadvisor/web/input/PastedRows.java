@@ -207,7 +207,7 @@ final class PastedRows {
 			return shown;
 		}
 		return new RoleProposal((this.pasted.stated() || existingEtcd) ? List.of() : byPosition.apply(hosts.size()),
-				this.usual.shape(), existingEtcd, this.running)
+				this.usual.shape(), this.running)
 			.complete(this.pasted.stated() ? hosts : hosts.stream().map((host) -> host.with(Set.of())).toList(),
 					this.notes);
 	}

@@ -20,7 +20,7 @@ import dev.pghaadvisor.web.hosts.PastedHost;
  * @param usual the recommended cluster
  * @param running whether the cluster exists, so that nothing may be added
  */
-record RoleProposal(List<Set<Role>> byPosition, Shape usual, boolean existingEtcd, boolean running) {
+record RoleProposal(List<Set<Role>> byPosition, Shape usual, boolean running) {
 
 	/** Returns each host's roles, and adds a note for each addition. */
 	List<Set<Role>> complete(List<PastedHost> hosts, List<Message> notes) {
@@ -38,7 +38,7 @@ record RoleProposal(List<Set<Role>> byPosition, Shape usual, boolean existingEtc
 			return roles;
 		}
 		long witnesses = hosts.stream().filter(PastedHost::witness).count();
-		if (!this.existingEtcd && count(roles, Role.ETCD) == witnesses && hosts.size() >= 3) {
+		if (!this.usual.hasExistingEtcd() && count(roles, Role.ETCD) == witnesses && hosts.size() >= 3) {
 			int members = (hosts.size() >= 5 && (this.usual.nodes().etcdMembers() == 5
 					|| witnesses + count(roles, Role.POSTGRESQL) == 5 && witnesses > 0)) ? 5 : 3;
 			add(Role.ETCD,

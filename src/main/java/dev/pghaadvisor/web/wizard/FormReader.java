@@ -14,7 +14,6 @@ import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.web.hosts.PastedHosts;
 import dev.pghaadvisor.web.input.FormField;
 import dev.pghaadvisor.web.input.FormValues;
 import dev.pghaadvisor.web.input.TypedInventory;
@@ -82,13 +81,6 @@ final class FormReader {
 	FormField field(String name, Message label, Message hint) {
 		return new FormField(name, id(name), label, hint, Printable.seen(this.typed.text(name)),
 				Message.joined("\n", messages(take(name))));
-	}
-
-	/** The text box for pasted hosts, with what its text leaves open. */
-	FormField pasted() {
-		List<Message> sentences = messages(take(PastedHosts.FIELD));
-		return new FormField(PastedHosts.FIELD, PastedHosts.FIELD, Message.of("field.pasted"), Message.NONE,
-				Printable.seen(this.typed.text(PastedHosts.FIELD)), Message.joined("\n", sentences));
 	}
 
 	/**

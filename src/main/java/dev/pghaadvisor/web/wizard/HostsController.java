@@ -63,7 +63,8 @@ class HostsController {
 	/** Updates the preview while the user types. */
 	@PostMapping(path = "/hosts/drawing", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
 	String preview(FormValues form, Model model) {
-		return this.page.showPreview(withDesign(form), model);
+		model.addAttribute("preview", Preview.of(withDesign(form), this.drafts));
+		return "preview :: live";
 	}
 
 	/**
@@ -73,7 +74,8 @@ class HostsController {
 	@PostMapping(path = "/hosts/file", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
 	Object previewedFile(FormValues form, Model model, HttpServletResponse response) {
 		Draft draft = withDesign(form);
-		return hasFiles(draft) ? this.page.preview(draft).shown().download() : this.page.refuse(draft, model, response);
+		return hasFiles(draft) ? Preview.of(draft, this.drafts).shown().download()
+				: this.page.refuse(draft, model, response);
 	}
 
 	private Draft withDesign(FormValues form) {

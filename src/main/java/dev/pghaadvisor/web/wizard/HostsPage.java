@@ -55,16 +55,6 @@ public class HostsPage {
 		return show(draft, !look, model);
 	}
 
-	/** Shows only what follows the user's typing, which needs no report. */
-	String showPreview(Draft draft, Model model) {
-		model.addAttribute("preview", preview(draft));
-		return "preview :: live";
-	}
-
-	Preview preview(Draft draft) {
-		return Preview.of(draft, this.drafts);
-	}
-
 	/** Returns whether the user must correct or confirm something in the form. */
 	boolean needsLook(Draft draft) {
 		ClusterPlan plan = draft.recommendation().plan();
@@ -82,7 +72,7 @@ public class HostsPage {
 		}
 		AdvicePage.fillDraft(Resume.at(ROUTE, draft), model);
 		model.addAttribute("form", form(draft, plan, submitted));
-		model.addAttribute("preview", preview(draft));
+		model.addAttribute("preview", Preview.of(draft, this.drafts));
 		ScriptZip small = ScriptZip.of(draft.recommendation());
 		model.addAttribute("smallZip", small);
 		model.addAttribute("zips", this.downloads.choices(draft.recommendation(), small));

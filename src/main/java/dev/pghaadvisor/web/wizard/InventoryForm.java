@@ -22,6 +22,7 @@ import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.text.Message;
+import dev.pghaadvisor.web.hosts.PastedHosts;
 import dev.pghaadvisor.web.input.CarriedOver;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.FormField;
@@ -72,7 +73,8 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		List<InputError> errors = draft.errors();
 		FormValues typed = sheet.values();
 		FormReader reader = new FormReader(plan, typed, errors, urgent);
-		Map<String, List<FormField>> groups = new LinkedHashMap<>(Map.of("PASTED", List.of(reader.pasted())));
+		Map<String, List<FormField>> groups = new LinkedHashMap<>();
+		groups.put("PASTED", List.of(reader.field(PastedHosts.FIELD, Message.of("field.pasted"), Message.NONE)));
 		moveToRows(sheet, reader);
 		List<HostFields> hosts = HostFields.of(sheet.first(), plan, reader);
 		List<HostFields> standby = HostFields.of(sheet.second(), plan, reader);
@@ -226,14 +228,11 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		return this.questions.stream().filter((one) -> !IN_PLACE.contains(one.question().id())).toList();
 	}
 
-	/** The cluster's fields. */
-	public List<FormField> fields() {
-		return this.groups.values().stream().flatMap(List::stream).toList();
-	}
-
 	/** The hosts' fields, followed by the cluster's. */
 	public List<FormField> inputs() {
-		return Stream.concat(rows().stream().flatMap((host) -> host.fields().stream()), fields().stream()).toList();
+		return Stream.concat(rows().stream().map(HostFields::fields), this.groups.values().stream())
+			.flatMap(List::stream)
+			.toList();
 	}
 
 	/**

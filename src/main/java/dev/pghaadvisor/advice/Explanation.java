@@ -51,7 +51,7 @@ public final class Explanation {
 
 	private final @Nullable TradeOffs tradeOffs;
 
-	private final List<Requirement> ofFullBundle;
+	private final List<Requirement> ofAnsibleZip;
 
 	private final List<Requirement> stated;
 
@@ -59,24 +59,24 @@ public final class Explanation {
 
 	private final AskedCluster asked;
 
-	private final boolean smallZip;
+	private final boolean scriptZip;
 
 	/**
-	 * @param full the evaluation of the full bundle, which the searches compare with
+	 * @param full the evaluation of the Ansible zip, which the searches compare with
 	 */
 	Explanation(RuleBook book, DatedMeasurements measurements, Evaluation evaluation, Evaluation full,
 			AskedCluster asked, Effort effort) {
 		this.asked = asked;
 		this.advice = evaluation.advice();
 		this.stated = evaluation.statedRequirements();
-		this.ofFullBundle = full.requirements();
+		this.ofAnsibleZip = full.requirements();
 		this.book = book;
 		Advice advice = evaluation.advice();
 		// If the design is already fixed, different answers can't change it.
 		this.counterfactuals = SingletonSupplier
 			.of(() -> advice.given().isPresent() ? List.of() : findCounterfactuals(advice));
 		Assessment cluster = evaluation.assessment();
-		this.smallZip = cluster != null && cluster.shape().platform().smallZip();
+		this.scriptZip = cluster != null && cluster.shape().platform().smallZip();
 		if (cluster == null) {
 			this.otherDesign = Optional::empty;
 			this.ownForecast = Optional::empty;
@@ -114,8 +114,8 @@ public final class Explanation {
 		this.sizeOptions = List::of;
 		this.remedies = null;
 		this.tradeOffs = null;
-		this.ofFullBundle = whole.ofFullBundle;
-		this.smallZip = whole.smallZip;
+		this.ofAnsibleZip = whole.ofAnsibleZip;
+		this.scriptZip = whole.scriptZip;
 	}
 
 	/** The smallest changes to the answers that would alter the advice. */
@@ -200,7 +200,7 @@ public final class Explanation {
 
 	/** The smallest change that meets a requirement. */
 	public Optional<Remedy> remedy(Requirement requirement) {
-		if (this.smallZip && ScriptZip.isGap(requirement, this.ofFullBundle)) {
+		if (this.scriptZip && ScriptZip.isGap(requirement, this.ofAnsibleZip)) {
 			return Optional.of(new Remedy(Message.of("remedy.full-bundle"), Map.of(), List.of()));
 		}
 		return (this.remedies != null) ? this.remedies.of(requirement) : Optional.empty();

@@ -136,7 +136,7 @@ final class PlanWarnings {
 	}
 
 	/**
-	 * A serious risk stays in the small zip's report, even if only the full bundle has
+	 * A serious risk stays in the script zip's report, even if only the Ansible zip has
 	 * the way to deal with it.
 	 */
 	private static Optional<Finding> forFiles(RuleBook book, Finding finding, Shape shape) {

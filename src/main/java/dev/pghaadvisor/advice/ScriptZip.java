@@ -16,9 +16,9 @@ import dev.pghaadvisor.text.Message;
 /**
  * What to say about the download with config files only, before someone chooses it.
  *
- * @param offered whether there is such a download besides the full bundle. There is none
+ * @param offered whether there is such a download besides the Ansible zip. There is none
  * without a design, after a refusal, or where the bundle only has config files anyway
- * @param gaps the requirements that only the full bundle meets, one sentence each
+ * @param gaps the requirements that only the Ansible zip meets, one sentence each
  * @param refusal why the config files can't build this cluster, or {@link Message#NONE}
  */
 public record ScriptZip(boolean offered, List<Message> gaps, Message refusal) {
@@ -70,9 +70,9 @@ public record ScriptZip(boolean offered, List<Message> gaps, Message refusal) {
 			.toList();
 	}
 
-	static boolean isGap(Requirement verdict, List<Requirement> ofFullBundle) {
+	static boolean isGap(Requirement verdict, List<Requirement> ofAnsibleZip) {
 		return !verdict.met()
-				&& ofFullBundle.stream().noneMatch((one) -> one.question().equals(verdict.question()) && !one.met());
+				&& ofAnsibleZip.stream().noneMatch((one) -> one.question().equals(verdict.question()) && !one.met());
 	}
 
 	/** Thrown when the config files are requested despite a refusal. */

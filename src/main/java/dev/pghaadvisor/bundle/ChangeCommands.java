@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import dev.pghaadvisor.bundle.view.Ssh;
 
 /**
- * The commands that change a cluster with the small zip's install.sh.
+ * The commands that change a cluster with the script zip's install.sh.
  *
  * @param corrects whether a pending change might have stopped a member
  * @param files what to replace, by host

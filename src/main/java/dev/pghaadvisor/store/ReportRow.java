@@ -82,7 +82,7 @@ class ReportRow implements Persistable<String> {
 	void addZips(@Nullable Artifact artifact, @Nullable Artifact configs, ScriptZip smallZip) {
 		this.artifactSha256 = (artifact != null) ? artifact.getId() : null;
 		this.configsSha256 = (configs != null) ? configs.getId() : null;
-		this.smallZip = StoredSmallZip.write(smallZip);
+		this.smallZip = StoredScriptZip.write(smallZip);
 	}
 
 	@Override
@@ -118,7 +118,7 @@ class ReportRow implements Persistable<String> {
 		return new Lookup.Found(new StoredReport(this.token, this.created, this.rulesVersion, this.generatorVersion,
 				new Snapshot(JSON.readTree(this.snapshot)), strings(this.answers), inventory(this.inventory),
 				this.artifactSha256, this.configsSha256,
-				(this.smallZip != null) ? StoredSmallZip.read(this.smallZip) : ScriptZip.NONE,
+				(this.smallZip != null) ? StoredScriptZip.read(this.smallZip) : ScriptZip.NONE,
 				strings(Objects.requireNonNullElse(this.entered, "{}")),
 				(this.pages != null) ? new StoredFiles(this.pages) : StoredFiles.NONE));
 	}

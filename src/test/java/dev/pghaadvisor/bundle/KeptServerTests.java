@@ -125,7 +125,7 @@ class KeptServerTests {
 	}
 
 	@Test
-	void theSmallZipKeepsNoServer() {
+	void theScriptZipKeepsNoServer() {
 		assertThat(firstScreen(ADVISOR.withFiles(consult("", ""), BundleKind.CONFIGS)))
 			.startsWith(said("existing.all-new"));
 		assertThat(ScriptZip.of(consult("", "pg1")).refusal().english()).contains(said("small-zip.kept-host"));

@@ -51,7 +51,7 @@ class ScriptZipTests {
 			"(ha|api|config|rewind|settings|manage)[.]py|patroni[.]dynamic[.]json|database[.]yml|apt[.]postgresql[.]org[.]sh");
 
 	/**
-	 * The lines that only the full bundle's programs need, and the playbooks' way to the
+	 * The lines that only the Ansible zip's programs need, and the playbooks' way to the
 	 * firewall.
 	 */
 	private static final Pattern OF_PROGRAMS = Pattern.compile(".*(pg-ha-(guarded|firewall|restore)|firewall[.]nft|"
@@ -138,7 +138,7 @@ class ScriptZipTests {
 	}
 
 	@Test
-	void namesWhatOnlyTheFullBundleMeets() {
+	void namesWhatOnlyTheAnsibleZipMeets() {
 		Recommendation full = ADVISOR.consult(
 				Map.of("sites", "two", "monitoring", "prometheus", "existing-data", "other", "team", "none"), Map.of());
 		assertThat(ScriptZip.of(full).gaps()).extracting(Message::key)

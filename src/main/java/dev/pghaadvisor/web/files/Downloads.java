@@ -40,18 +40,18 @@ public class Downloads {
 	}
 
 	/** The zips of a recommendation, starting with the one that suits it best. */
-	public List<ZipChoice> choices(Recommendation recommendation, ScriptZip small) {
+	public List<ZipChoice> choices(Recommendation recommendation, ScriptZip scriptZip) {
 		ClusterPlan plan = Objects.requireNonNull(recommendation.plan());
 		BundleKind kind = plan.shape().platform().installed() ? BundleKind.FULL : BundleKind.CONFIGS;
 		ZipChoice whole = new ZipChoice(kind.id(), List.of(), null);
-		if (!small.offered()) {
+		if (!scriptZip.offered()) {
 			return List.of(whole);
 		}
 		Assessment ofScript = Objects.requireNonNull(inZip(recommendation, BundleKind.CONFIGS).assessment());
 		OutageBound reported = Objects.requireNonNull(recommendation.assessment()).outage();
-		ZipChoice script = new ZipChoice(BundleKind.CONFIGS.id(), small.gaps(),
+		ZipChoice script = new ZipChoice(BundleKind.CONFIGS.id(), scriptZip.gaps(),
 				ofScript.outage().words().equals(reported.words()) ? null : ofScript.outage());
-		return plan.advice().answers().is("criticality", "lab", "internal") && small.gaps().isEmpty()
+		return plan.advice().answers().is("criticality", "lab", "internal") && scriptZip.gaps().isEmpty()
 				? List.of(script, whole) : List.of(whole, script);
 	}
 

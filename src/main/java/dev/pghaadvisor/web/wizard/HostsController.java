@@ -92,7 +92,7 @@ class HostsController {
 		Draft draft = this.drafts.ofForm(form);
 		// The demo has its own addresses, so the form can be incomplete.
 		boolean demo = FilesParameter.of(request) == BundleKind.DEMO && draft.given().replaced().isEmpty();
-		// Without a script, the small zip's button is still there after a server is
+		// Without a script, the script zip's button is still there after a server is
 		// marked.
 		boolean refused = FilesParameter.of(request) == BundleKind.CONFIGS
 				&& !ScriptZip.of(draft.recommendation()).refusal().equals(Message.NONE);

@@ -73,9 +73,9 @@ public class HostsPage {
 		AdvicePage.fillDraft(Resume.at(ROUTE, draft), model);
 		model.addAttribute("form", form(draft, plan, submitted));
 		model.addAttribute("preview", Preview.of(draft, this.drafts));
-		ScriptZip small = ScriptZip.of(draft.recommendation());
-		model.addAttribute("smallZip", small);
-		model.addAttribute("zips", this.downloads.choices(draft.recommendation(), small));
+		ScriptZip scriptZip = ScriptZip.of(draft.recommendation());
+		model.addAttribute("scriptZip", scriptZip);
+		model.addAttribute("zips", this.downloads.choices(draft.recommendation(), scriptZip));
 		model.addAttribute("platform", plan.shape().platform());
 		return "hosts";
 	}

@@ -114,7 +114,7 @@ class ChangePageTests {
 	}
 
 	@Test
-	void aSmallZipStaysSmallWhenItIsChanged() throws IOException {
+	void aScriptZipStaysOneWhenItIsChanged() throws IOException {
 		Map<String, String> first = Forms.unzipped(this.mvc.get()
 			.uri("/advice/bundle.zip?criticality=lab&files=configs")
 			.exchange()

@@ -29,7 +29,7 @@ class ScriptZipRoutesTests {
 	private JdbcClient database;
 
 	@Test
-	void everyRouteGivesTheSameBytesAndTheFullBundleStaysTheDefault() {
+	void everyRouteGivesTheSameBytesAndTheAnsibleZipStaysTheDefault() {
 		String request = "{\"answers\": {\"sites\": \"two\"}}";
 		MvcTestResult api = post("/api/v1/bundle.zip?files=configs", request);
 		assertThat(api.getResponse().getHeader(HttpHeaders.CONTENT_DISPOSITION)).contains("-configs.zip");

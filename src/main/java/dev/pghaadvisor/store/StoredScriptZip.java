@@ -13,21 +13,21 @@ import org.springframework.context.NoSuchMessageException;
  * Stores what a report says about its script zip. Each message keeps its key for other
  * languages, and its English for when a later release rewords or removes that key.
  */
-final class StoredSmallZip {
+final class StoredScriptZip {
 
-	private StoredSmallZip() {
+	private StoredScriptZip() {
 	}
 
 	static String write(ScriptZip zip) {
 		return JsonMapper.shared()
 			.writeValueAsString(Map.of("offered", zip.offered(), "gaps",
-					zip.gaps().stream().map(StoredSmallZip::json).toList(), "refusal", json(zip.refusal())));
+					zip.gaps().stream().map(StoredScriptZip::json).toList(), "refusal", json(zip.refusal())));
 	}
 
 	private static Object json(Object value) {
 		if (value instanceof Message message) {
 			return Map.of("key", message.key(), "arguments",
-					message.arguments().stream().map(StoredSmallZip::json).toList(), "english", message.english());
+					message.arguments().stream().map(StoredScriptZip::json).toList(), "english", message.english());
 		}
 		return (value instanceof Number) ? value : Message.of("text", value).english();
 	}
@@ -35,13 +35,13 @@ final class StoredSmallZip {
 	static ScriptZip read(String json) {
 		JsonNode zip = JsonMapper.shared().readTree(json);
 		return new ScriptZip(zip.path("offered").asBoolean(),
-				zip.path("gaps").valueStream().map(StoredSmallZip::message).toList(), message(zip.path("refusal")));
+				zip.path("gaps").valueStream().map(StoredScriptZip::message).toList(), message(zip.path("refusal")));
 	}
 
 	private static Message message(JsonNode stored) {
 		String key = stored.path("key").asString("");
 		Message asWritten = Message.written(key, stored.path("english").asString(""));
-		Message today = Message.of(key, stored.path("arguments").valueStream().map(StoredSmallZip::argument).toArray());
+		Message today = Message.of(key, stored.path("arguments").valueStream().map(StoredScriptZip::argument).toArray());
 		try {
 			return today.english().equals(asWritten.english()) ? today : asWritten;
 		}

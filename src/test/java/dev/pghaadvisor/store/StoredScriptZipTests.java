@@ -8,18 +8,18 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class StoredSmallZipTests {
+class StoredScriptZipTests {
 
 	@Test
 	void keepsKeysAndArgumentsForOtherLanguages() {
 		ScriptZip zip = new ScriptZip(true, List.of(Message.of("input.line", 1200, Message.of("input.quoted", "db1"))),
 				Message.NONE);
-		assertThat(StoredSmallZip.read(StoredSmallZip.write(zip))).isEqualTo(zip);
+		assertThat(StoredScriptZip.read(StoredScriptZip.write(zip))).isEqualTo(zip);
 	}
 
 	@Test
 	void showsTheStoredEnglishIfItsKeyWasRewordedOrRemoved() {
-		ScriptZip zip = StoredSmallZip.read("""
+		ScriptZip zip = StoredScriptZip.read("""
 				{"offered": true, "refusal": {"key": "", "arguments": [], "english": ""},
 				 "gaps": [{"key": "small-zip.kept-host", "arguments": [], "english": "Reworded."},
 				          {"key": "removed", "arguments": [3], "english": "Removed."}]}""");

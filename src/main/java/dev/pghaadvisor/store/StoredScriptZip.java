@@ -41,7 +41,8 @@ final class StoredScriptZip {
 	private static Message message(JsonNode stored) {
 		String key = stored.path("key").asString("");
 		Message asWritten = Message.written(key, stored.path("english").asString(""));
-		Message today = Message.of(key, stored.path("arguments").valueStream().map(StoredScriptZip::argument).toArray());
+		Message today = Message.of(key,
+				stored.path("arguments").valueStream().map(StoredScriptZip::argument).toArray());
 		try {
 			return today.english().equals(asWritten.english()) ? today : asWritten;
 		}

@@ -242,8 +242,8 @@ class ChangePageTests {
 	void aNewHostIsBlamedForWhatTheStandbyAlreadyUses(String name, String address, String label) {
 		String running = RUNNING.replace("keepalived", "keepalived, standbyHosts: [dr1 198.51.100.11]")
 			.replace("business", "business, sites: distant, second-site: one");
-		assertThat(Forms.post(this.mvc, "/change", "running", running, "do", "add-host", "name", name, "address",
-				address))
+		assertThat(
+				Forms.post(this.mvc, "/change", "running", running, "do", "add-host", "name", name, "address", address))
 			.hasStatus(400)
 			.bodyText()
 			.contains(label, "is already entered under “Standby hosts”");

@@ -55,7 +55,8 @@ public record PastedHosts(List<PastedHost> hosts, List<Message> skipped, Message
 			throw new InvalidInputException(
 					Message.of(Addresses.ANYWHERE.test(plain) ? "hosts.no-host-lines" : "hosts.no-addresses"));
 		}
-		if (pasted.hosts.stream().allMatch(PastedHost::isBackupHost)) {
+		// A backup host among other systems' hosts is probably theirs.
+		if (pasted.hosts.size() < listing.hosts().size() && pasted.hosts.stream().allMatch(PastedHost::isBackupHost)) {
 			throw new InvalidInputException(Message.of("hosts.all-unrelated"));
 		}
 		return pasted;

@@ -73,7 +73,7 @@ final class PastedRows {
 		List<HostRow> rows = this.form.first().rows();
 		long blank = rows.stream().filter(HostRow::isBlank).count();
 		long members = this.pasted.hosts().stream().filter((host) -> !host.isBackupHost()).count();
-		return blank < rows.size() && (members <= blank || members < Math.min(3, rows.size()));
+		return members == 0 || blank < rows.size() && (members <= blank || members < Math.min(3, rows.size()));
 	}
 
 	/** A host completes its own row, or else fills an empty or a new one. */

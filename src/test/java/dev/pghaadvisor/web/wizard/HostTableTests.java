@@ -331,6 +331,23 @@ class HostTableTests {
 			.doesNotContain("e?f", "10.9.0?2", "2?2", "a?b");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "", "10.8.0.1" })
+	void aBackupHostCanBePastedOnItsOwn(String first) throws IOException {
+		assertThat(fields(paste("backup01 10.8.0.41", "backups", "host", "hosts[0].address", first, "showHosts", "yes",
+				"hosts[0].roles", "postgresql, etcd")))
+			.containsEntry("backupHostName", "backup01")
+			.containsEntry("backupHostAddress", "10.8.0.41")
+			.containsEntry("hosts[0].address", first);
+	}
+
+	@Test
+	void aBackupHostAmongOtherSystemsIsRefused() {
+		assertThat(paste("web1 10.8.0.1\nweb2 10.8.0.2\nbackup1 10.8.0.41\nbackup2 10.8.0.42")).hasStatus(400)
+			.bodyText()
+			.contains(said("hosts.all-unrelated"));
+	}
+
 	@Test
 	void parentGroupsGiveTheirRoles() throws IOException {
 		String text = "[db]\na ansible_host=10.8.0.1\nb ansible_host=10.8.0.2\nc ansible_host=10.8.0.3\n[etcd:children]\ndb\n[haproxy:children]\ndb";

@@ -188,8 +188,7 @@ final class PastedRows {
 		List<HostRow> rows = new ArrayList<>();
 		for (PastedHost host : hosts) {
 			ask(host, site.name(rows.size()));
-			rows.add(new HostRow(site.keyFor(host, rows.size()), host.fields(),
-					host.isUnclear() ? Set.of() : roles.get(rows.size())));
+			rows.add(site.rowFor(host, rows.size()).with(host.isUnclear() ? Set.of() : roles.get(rows.size())));
 		}
 		roles.stream().skip(hosts.size()).map(HostRow::empty).forEach(rows::add);
 		return rows;

@@ -219,17 +219,17 @@ public record SiteRows(String prefix, List<HostRow> rows, String suggested, List
 
 	/**
 	 * A pasted host continues the row with its address, or a row without any in its
-	 * place.
+	 * place. If the text has no name for it, it keeps that row's.
 	 */
-	String keyFor(PastedHost host, int place) {
+	HostRow rowFor(PastedHost host, int place) {
 		String address = host.fields().getOrDefault("address", "");
-		return positions()
+		HostRow old = positions()
 			.filter((index) -> this.rows.get(index).has("address")
 					? this.rows.get(index).value("address").strip().equals(address) : index == place)
 			.mapToObj(this.rows::get)
 			.max(Comparator.comparing((row) -> row.has("address")))
-			.map(HostRow::key)
-			.orElse("");
+			.orElse(HostRow.empty(Set.of()));
+		return new HostRow(old.key(), host.fields(), Set.of()).orElse("name", old.value("name"));
 	}
 
 	/** A row keeps the values and roles that the text doesn't state. */

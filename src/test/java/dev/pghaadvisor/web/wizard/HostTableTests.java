@@ -349,6 +349,17 @@ class HostTableTests {
 	}
 
 	@Test
+	void aPastedColumnOfAddressesKeepsTheTypedNames() throws IOException {
+		assertThat(fields(paste("10.8.0.1\n10.8.0.2\n10.8.0.3", "showHosts", "yes", "hosts[0].name", "alpha",
+				"hosts[1].name", "beta", "hosts[2].name", "gamma", "hosts[2].address", "10.7.0.3")))
+			.containsEntry("hosts[0].name", "alpha")
+			.containsEntry("hosts[1].name", "beta")
+			.containsEntry("hosts[1].address", "10.8.0.2")
+			// Another address is another machine.
+			.containsEntry("hosts[2].name", "");
+	}
+
+	@Test
 	void parentGroupsGiveTheirRoles() throws IOException {
 		String text = "[db]\na ansible_host=10.8.0.1\nb ansible_host=10.8.0.2\nc ansible_host=10.8.0.3\n[etcd:children]\ndb\n[haproxy:children]\ndb";
 		MvcTestResult page = paste(text, "showHosts", "yes");

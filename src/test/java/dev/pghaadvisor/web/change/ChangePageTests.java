@@ -249,6 +249,16 @@ class ChangePageTests {
 			.contains(label, "is already entered under “Standby hosts”");
 	}
 
+	@Test
+	void aNewHostIsBlamedForTheBackupHostsName() {
+		String running = RUNNING.replace("business", "business, backups: host");
+		assertThat(Forms.post(this.mvc, "/change", "running", running, "do", "add-host", "name", "backup1", "address",
+				"192.0.2.14"))
+			.hasStatus(400)
+			.bodyText()
+			.contains("Host 4: Name", "is already entered under “Backup host name”");
+	}
+
 	private MvcTestResult post(String fields) {
 		var request = this.mvc.post()
 			.uri("/change")

@@ -73,7 +73,7 @@ final class PastedRows {
 		List<HostRow> rows = this.form.first().rows();
 		long blank = rows.stream().filter(HostRow::isBlank).count();
 		long members = this.pasted.hosts().stream().filter((host) -> !host.isBackupHost()).count();
-		return blank < rows.size() && (members <= blank || members < Math.min(3, rows.size()));
+		return members == 0 || blank < rows.size() && (members <= blank || members < Math.min(3, rows.size()));
 	}
 
 	/** A host completes its own row, or else fills an empty or a new one. */
@@ -188,8 +188,7 @@ final class PastedRows {
 		List<HostRow> rows = new ArrayList<>();
 		for (PastedHost host : hosts) {
 			ask(host, site.name(rows.size()));
-			rows.add(new HostRow(site.keyFor(host, rows.size()), host.fields(),
-					host.isUnclear() ? Set.of() : roles.get(rows.size())));
+			rows.add(site.rowFor(host, rows.size()).with(host.isUnclear() ? Set.of() : roles.get(rows.size())));
 		}
 		roles.stream().skip(hosts.size()).map(HostRow::empty).forEach(rows::add);
 		return rows;
@@ -207,7 +206,7 @@ final class PastedRows {
 			return shown;
 		}
 		return new RoleProposal((this.pasted.stated() || existingEtcd) ? List.of() : byPosition.apply(hosts.size()),
-				this.usual.shape(), existingEtcd, this.running)
+				this.usual.shape(), this.running)
 			.complete(this.pasted.stated() ? hosts : hosts.stream().map((host) -> host.with(Set.of())).toList(),
 					this.notes);
 	}

@@ -3,7 +3,6 @@ package dev.pghaadvisor.web.wizard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,7 +14,6 @@ import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Shown;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.text.Message;
-import dev.pghaadvisor.web.hosts.PastedHosts;
 import dev.pghaadvisor.web.input.FormField;
 import dev.pghaadvisor.web.input.FormValues;
 import dev.pghaadvisor.web.input.TypedInventory;
@@ -85,18 +83,12 @@ final class FormReader {
 				Message.joined("\n", messages(take(name))));
 	}
 
-	/** The text box for pasted hosts, with what its text leaves open. */
-	FormField pasted() {
-		List<Message> sentences = messages(take(PastedHosts.FIELD));
-		return new FormField(PastedHosts.FIELD, PastedHosts.FIELD, Message.of("field.pasted"), Message.NONE,
-				Printable.seen(this.typed.text(PastedHosts.FIELD)), Message.joined("\n", sentences));
-	}
-
 	/**
 	 * Shows a field's errors at another input, which is where the user typed the value.
+	 * @param from a regular expression, to whose groups {@code to} can refer
 	 */
-	void move(String from, Function<InputError, String> to) {
-		this.unplaced.replaceAll((error) -> error.field().equals(from) ? error.at(to.apply(error)) : error);
+	void move(String from, String to) {
+		this.unplaced.replaceAll((error) -> error.at(error.field().replaceFirst("^" + from + "$", to)));
 	}
 
 	private List<InputError> take(String name) {

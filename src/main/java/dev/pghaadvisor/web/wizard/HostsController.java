@@ -63,7 +63,8 @@ class HostsController {
 	/** Updates the preview while the user types. */
 	@PostMapping(path = "/hosts/drawing", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
 	String preview(FormValues form, Model model) {
-		return this.page.showPreview(withDesign(form), model);
+		model.addAttribute("preview", Preview.of(withDesign(form), this.drafts));
+		return "preview :: live";
 	}
 
 	/**
@@ -73,7 +74,8 @@ class HostsController {
 	@PostMapping(path = "/hosts/file", consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
 	Object previewedFile(FormValues form, Model model, HttpServletResponse response) {
 		Draft draft = withDesign(form);
-		return hasFiles(draft) ? this.page.preview(draft).shown().download() : this.page.refuse(draft, model, response);
+		return hasFiles(draft) ? Preview.of(draft, this.drafts).shown().download()
+				: this.page.refuse(draft, model, response);
 	}
 
 	private Draft withDesign(FormValues form) {
@@ -90,7 +92,7 @@ class HostsController {
 		Draft draft = this.drafts.ofForm(form);
 		// The demo has its own addresses, so the form can be incomplete.
 		boolean demo = FilesParameter.of(request) == BundleKind.DEMO && draft.given().replaced().isEmpty();
-		// Without a script, the small zip's button is still there after a server is
+		// Without a script, the script zip's button is still there after a server is
 		// marked.
 		boolean refused = FilesParameter.of(request) == BundleKind.CONFIGS
 				&& !ScriptZip.of(draft.recommendation()).refusal().equals(Message.NONE);

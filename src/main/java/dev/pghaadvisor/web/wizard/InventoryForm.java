@@ -17,18 +17,17 @@ import dev.pghaadvisor.plan.inventory.ImportedRole;
 import dev.pghaadvisor.plan.inventory.InventoryField;
 import dev.pghaadvisor.plan.inventory.InventoryFields;
 import dev.pghaadvisor.plan.inventory.StatedRoles;
-import dev.pghaadvisor.plan.network.HostName;
 import dev.pghaadvisor.plan.shape.Role;
 import dev.pghaadvisor.questionnaire.InputError;
 import dev.pghaadvisor.questionnaire.Prompt;
 import dev.pghaadvisor.request.Printable;
 import dev.pghaadvisor.text.Message;
+import dev.pghaadvisor.web.hosts.PastedHosts;
 import dev.pghaadvisor.web.input.CarriedOver;
 import dev.pghaadvisor.web.input.Draft;
 import dev.pghaadvisor.web.input.FormField;
 import dev.pghaadvisor.web.input.FormValues;
 import dev.pghaadvisor.web.input.FormWriter;
-import dev.pghaadvisor.web.input.HostRow;
 import dev.pghaadvisor.web.input.KeptChoice;
 import dev.pghaadvisor.web.input.PostedForm;
 
@@ -74,7 +73,8 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		List<InputError> errors = draft.errors();
 		FormValues typed = sheet.values();
 		FormReader reader = new FormReader(plan, typed, errors, urgent);
-		Map<String, List<FormField>> groups = new LinkedHashMap<>(Map.of("PASTED", List.of(reader.pasted())));
+		Map<String, List<FormField>> groups = new LinkedHashMap<>();
+		groups.put("PASTED", List.of(reader.field(PastedHosts.FIELD, Message.of("field.pasted"), Message.NONE)));
 		moveToRows(sheet, reader);
 		List<HostFields> hosts = HostFields.of(sheet.first(), plan, reader);
 		List<HostFields> standby = HostFields.of(sheet.second(), plan, reader);
@@ -116,24 +116,21 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 	}
 
 	/**
-	 * The inventory knows the second site's rows as lines, and each host's SSH details as
-	 * its own.
+	 * The inventory has another name for the second site's rows, and knows each host's
+	 * SSH details as its own.
 	 */
 	private static void moveToRows(PostedForm sheet, FormReader reader) {
 		PostedForm.SHARED.stream()
 			.filter((field) -> sheet.text(PostedForm.ofBackupHost(field)).isBlank())
-			.forEach((field) -> reader.move(PostedForm.ofBackupHost(field), (error) -> field.id()));
+			.forEach((field) -> reader.move(PostedForm.ofBackupHost(field), field.id()));
 		String lines = InventoryFields.STANDBY_HOSTS.id();
 		if (!sheet.text(lines).isBlank()) {
 			return;
 		}
-		reader.move(lines, (error) -> sheet.second().name(0) + "." + StatedRoles.FIELD);
-		for (int index = 0; index < sheet.second().rows().size(); index++) {
-			String prefix = sheet.second().name(index) + ".";
-			HostRow row = sheet.second().rows().get(index);
-			boolean named = row.value("name").isBlank() || HostName.find(row.value("name")).isPresent();
-			reader.move(lines + "[" + index + "]", (error) -> prefix + (named ? "address" : "name"));
-		}
+		String rows = sheet.second().prefix();
+		reader.move(lines, sheet.second().name(0) + "." + StatedRoles.FIELD);
+		reader.move(lines + "(\\[\\d+])", rows + "$1.address");
+		reader.move(lines + "(\\[.+)", rows + "$1");
 	}
 
 	private static boolean isAsked(InventoryField<?> field, ClusterPlan plan, PostedForm sheet) {
@@ -231,14 +228,11 @@ record InventoryForm(Map<String, List<FormField>> groups, List<HostFields> hosts
 		return this.questions.stream().filter((one) -> !IN_PLACE.contains(one.question().id())).toList();
 	}
 
-	/** The cluster's fields. */
-	public List<FormField> fields() {
-		return this.groups.values().stream().flatMap(List::stream).toList();
-	}
-
 	/** The hosts' fields, followed by the cluster's. */
 	public List<FormField> inputs() {
-		return Stream.concat(rows().stream().flatMap((host) -> host.fields().stream()), fields().stream()).toList();
+		return Stream.concat(rows().stream().map(HostFields::fields), this.groups.values().stream())
+			.flatMap(List::stream)
+			.toList();
 	}
 
 	/**

@@ -114,7 +114,7 @@ class ChangePageTests {
 	}
 
 	@Test
-	void aSmallZipStaysSmallWhenItIsChanged() throws IOException {
+	void aScriptZipStaysOneWhenItIsChanged() throws IOException {
 		Map<String, String> first = Forms.unzipped(this.mvc.get()
 			.uri("/advice/bundle.zip?criticality=lab&files=configs")
 			.exchange()
@@ -235,6 +235,28 @@ class ChangePageTests {
 		assertThat(post("do=add-host&name=db4&address=192.0.2.14")).bodyText()
 			.contains(said("action.clone-without-reads", "db4"), "it serves no reads unless")
 			.doesNotContain(said("action.clone"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "db4, 198.51.100.11, Host 4: Address", "dr1, 192.0.2.14, Host 4: Name" })
+	void aNewHostIsBlamedForWhatTheStandbyAlreadyUses(String name, String address, String label) {
+		String running = RUNNING.replace("keepalived", "keepalived, standbyHosts: [dr1 198.51.100.11]")
+			.replace("business", "business, sites: distant, second-site: one");
+		assertThat(
+				Forms.post(this.mvc, "/change", "running", running, "do", "add-host", "name", name, "address", address))
+			.hasStatus(400)
+			.bodyText()
+			.contains(label, "is already entered under “Standby hosts”");
+	}
+
+	@Test
+	void aNewHostIsBlamedForTheBackupHostsName() {
+		String running = RUNNING.replace("business", "business, backups: host");
+		assertThat(Forms.post(this.mvc, "/change", "running", running, "do", "add-host", "name", "backup1", "address",
+				"192.0.2.14"))
+			.hasStatus(400)
+			.bodyText()
+			.contains("Host 4: Name", "is already entered under “Backup host name”");
 	}
 
 	private MvcTestResult post(String fields) {

@@ -13,6 +13,7 @@ import dev.pghaadvisor.web.Forms;
 import dev.pghaadvisor.web.PagesTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -307,6 +308,55 @@ class HostTableTests {
 		assertThat(submit(form)).bodyText()
 			.contains("id=\"hosts-0-name-error\"")
 			.doesNotContain("db1-10.1.0.11", "db1?10");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			standby[1].name    | e\tf      | standby-1-name
+			standby[1].address | 10.9.0\t2 | standby-1-address
+			standby[1].address | 10.8.0.2  | standby-1-address
+			standby[1].sshPort | 2,2       | standby-1-sshPort
+			sshUser            | a=b       | sshUser
+			""")
+	void aStandbyRowsErrorIsAtItsInputAndQuotesWhatWasTyped(String field, String typed, String input)
+			throws IOException {
+		Map<String, String> form = fields(
+				paste("a 10.8.0.1\nb 10.8.0.2\nc 10.8.0.3\nd 10.9.0.1\ne 10.9.0.2\nf 10.9.0.3", "sites", "two",
+						"confirmHosts", "yes", "showHosts", "yes"));
+		form.putAll(Map.of("sites", "two", "standbyVip", "10.9.0.100", field, typed));
+		assertThat(submit(form)).hasStatus(400)
+			.bodyText()
+			.containsOnlyOnce("data-error=")
+			.contains("id=\"" + input + "-error\"")
+			.doesNotContain("e?f", "10.9.0?2", "2?2", "a?b");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "10.8.0.1" })
+	void aBackupHostCanBePastedOnItsOwn(String first) throws IOException {
+		assertThat(fields(paste("backup01 10.8.0.41", "backups", "host", "hosts[0].address", first, "showHosts", "yes",
+				"hosts[0].roles", "postgresql, etcd")))
+			.containsEntry("backupHostName", "backup01")
+			.containsEntry("backupHostAddress", "10.8.0.41")
+			.containsEntry("hosts[0].address", first);
+	}
+
+	@Test
+	void aBackupHostAmongOtherSystemsIsRefused() {
+		assertThat(paste("web1 10.8.0.1\nweb2 10.8.0.2\nbackup1 10.8.0.41\nbackup2 10.8.0.42")).hasStatus(400)
+			.bodyText()
+			.contains(said("hosts.all-unrelated"));
+	}
+
+	@Test
+	void aPastedColumnOfAddressesKeepsTheTypedNames() throws IOException {
+		assertThat(fields(paste("10.8.0.1\n10.8.0.2\n10.8.0.3", "showHosts", "yes", "hosts[0].name", "alpha",
+				"hosts[1].name", "beta", "hosts[2].name", "gamma", "hosts[2].address", "10.7.0.3")))
+			.containsEntry("hosts[0].name", "alpha")
+			.containsEntry("hosts[1].name", "beta")
+			.containsEntry("hosts[1].address", "10.8.0.2")
+			// Another address is another machine.
+			.containsEntry("hosts[2].name", "");
 	}
 
 	@Test

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 
 import dev.pghaadvisor.cli.Commands;
+import dev.pghaadvisor.web.server.WarmUp;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -25,7 +26,7 @@ public class AdvisorApplication {
 		// H2 would otherwise cache report texts, even deleted ones (SysProperties,
 		// OBJECT_CACHE).
 		System.setProperty("h2.objectCache", "false");
-		SpringApplication.run(AdvisorApplication.class, args);
+		WarmUp.start(SpringApplication.run(AdvisorApplication.class, args).getEnvironment());
 	}
 
 }

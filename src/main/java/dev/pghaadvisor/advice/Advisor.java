@@ -46,6 +46,8 @@ public final class Advisor {
 
 	private final Effort effort = new Effort(new LongAdder(), new LongAdder());
 
+	private final Trials trials;
+
 	private final Supplier<Set<String>> deciding = SingletonSupplier.of(this::findDeciding);
 
 	/**
@@ -56,6 +58,7 @@ public final class Advisor {
 	 */
 	public Advisor(RuleBook ruleBook, Measurements measurements) {
 		this.ruleBook = ruleBook;
+		this.trials = new Trials(ruleBook, this.effort);
 		this.measurements = new DatedMeasurements(measurements, ruleBook);
 	}
 
@@ -177,7 +180,7 @@ public final class Advisor {
 
 	private Recommendation explain(Evaluation evaluation, AskedCluster asked) {
 		return new Recommendation(evaluation,
-				new Explanation(this.ruleBook, this.measurements, evaluation, evaluation, asked, this.effort));
+				new Explanation(this.ruleBook, this.measurements, evaluation, evaluation, asked, this.trials));
 	}
 
 	/**
@@ -196,7 +199,7 @@ public final class Advisor {
 		Evaluation small = recommendation.evaluation()
 			.withCluster(this.ruleBook, recommendation.assess(ScriptZip.plan(plan)));
 		return new Recommendation(small, new Explanation(this.ruleBook, this.measurements, small,
-				recommendation.evaluation(), recommendation.explanation().asked(), this.effort));
+				recommendation.evaluation(), recommendation.explanation().asked(), this.trials));
 	}
 
 	/** Returns a copy with all names and addresses replaced by example values. */

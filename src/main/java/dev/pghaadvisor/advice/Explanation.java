@@ -37,6 +37,8 @@ public final class Explanation {
 
 	private final RuleBook book;
 
+	private final Trials trials;
+
 	private final Supplier<List<Counterfactual>> counterfactuals;
 
 	private final Supplier<Optional<Assessment>> otherDesign;
@@ -65,7 +67,8 @@ public final class Explanation {
 	 * @param full the evaluation of the Ansible zip, which the searches compare with
 	 */
 	Explanation(RuleBook book, DatedMeasurements measurements, Evaluation evaluation, Evaluation full,
-			AskedCluster asked, Effort effort) {
+			AskedCluster asked, Trials trials) {
+		this.trials = trials;
 		this.asked = asked;
 		this.advice = evaluation.advice();
 		this.stated = evaluation.statedRequirements();
@@ -90,7 +93,7 @@ public final class Explanation {
 			.of(() -> book.settings(advice.answers(), cluster.shape().design().other()));
 		Assessment whole = Objects.requireNonNull(full.assessment());
 		TradeOffs alternatives = new TradeOffs(book, full, asked, new Candidate(whole),
-				new AlternativeClusters(book, whole, effort));
+				new AlternativeClusters(trials, whole));
 		this.otherDesign = SingletonSupplier.of(() -> OtherDesign.of(cluster, others.get(), alternatives));
 		this.ownForecast = SingletonSupplier
 			.of(() -> Optional.of(measurements.designForecast(cluster, cluster.plan().balancer())));
@@ -104,6 +107,7 @@ public final class Explanation {
 	/** A copy that searches for no alternatives. */
 	Explanation(Explanation whole) {
 		this.book = whole.book;
+		this.trials = whole.trials;
 		this.asked = whole.asked;
 		this.advice = whole.advice;
 		this.stated = whole.stated;
@@ -237,7 +241,7 @@ public final class Explanation {
 			return Optional.empty();
 		}
 		Map<String, String> answers = this.advice.answers().with(change).given();
-		return AlternativeClusters.plan(this.book, Answers.of(this.book.questionnaire(), answers), this.asked.toMap())
+		return this.trials.ofNewCluster(answers, false, this.asked.toMap())
 			.map((trial) -> new OfferOutcome(trial.sketch(), trial.machines(), List.of()));
 	}
 

@@ -1,7 +1,6 @@
 package dev.pghaadvisor.bundle;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,9 +8,15 @@ import java.time.LocalDateTime;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterInputStream;
@@ -19,6 +24,7 @@ import java.util.zip.DeflaterInputStream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.apache.commons.io.function.Uncheck;
+import org.apache.commons.io.output.UnsynchronizedByteArrayOutputStream;
 
 /** One cluster's files, sorted by path and available as a reproducible zip archive. */
 public final class Bundle {
@@ -67,12 +73,11 @@ public final class Bundle {
 
 	/** Builds the zip with sorted entries, a fixed timestamp and Unix file modes. */
 	public byte[] zip() {
-		// Hosts and sites share most of their files, so each content is compressed once.
-		Map<byte[], byte[]> compressed = new TreeMap<>(Arrays::compare);
-		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+		Map<byte[], byte[]> compressed = compressedContents();
+		UnsynchronizedByteArrayOutputStream bytes = UnsynchronizedByteArrayOutputStream.builder().get();
 		try (ZipArchiveOutputStream zip = new ZipArchiveOutputStream(bytes)) {
 			for (BundleFile file : this.files.values()) {
-				byte[] deflated = compressed.computeIfAbsent(file.bytes(), Bundle::deflate);
+				byte[] deflated = Objects.requireNonNull(compressed.get(file.bytes()));
 				CRC32 crc = new CRC32();
 				crc.update(file.bytes());
 				ZipArchiveEntry entry = new ZipArchiveEntry(this.name + "/" + file.path());
@@ -90,6 +95,16 @@ public final class Bundle {
 		catch (IOException ex) {
 			throw new UncheckedIOException("Writing to memory failed", ex);
 		}
+	}
+
+	/** Hosts and sites share most of their files, so each content is compressed once. */
+	private Map<byte[], byte[]> compressedContents() {
+		Set<byte[]> contents = new TreeSet<>(Arrays::compare);
+		this.files.values().forEach((file) -> contents.add(file.bytes()));
+		return List.copyOf(contents)
+			.parallelStream()
+			.collect(Collectors.toMap(Function.identity(), Bundle::deflate, (one, _) -> one,
+					() -> new TreeMap<>(Arrays::compare)));
 	}
 
 	private static byte[] deflate(byte[] content) {

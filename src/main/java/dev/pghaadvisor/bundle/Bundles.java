@@ -25,6 +25,10 @@ public final class Bundles {
 
 	private static final Pattern HEADING = Pattern.compile("(?m)^##(#?) (.+)$");
 
+	private static final Pattern GAP = Pattern.compile("\\n(?:\\n*+(?=##)|\\n{2,})");
+
+	private static final String CONTENTS = "[contents]";
+
 	private Bundles() {
 	}
 
@@ -230,8 +234,9 @@ public final class Bundles {
 
 	private static BundleFile page(Cluster cluster, String path, String template) {
 		// Templates drop or add blank lines around control structures.
-		String text = Templates.render(template, Map.of("cluster", cluster)).replaceAll("\\n+(?=##)|\\n{3,}", "\n\n");
-		return BundleFile.plain(path, text.replace("[contents]", contents(text)).strip() + "\n");
+		String text = GAP.matcher(Templates.render(template, Map.of("cluster", cluster))).replaceAll("\n\n");
+		String listed = text.contains(CONTENTS) ? text.replace(CONTENTS, contents(text)) : text;
+		return BundleFile.plain(path, listed.strip() + "\n");
 	}
 
 	private static String contents(String text) {

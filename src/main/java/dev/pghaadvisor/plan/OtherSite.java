@@ -60,9 +60,18 @@ public record OtherSite(ClusterPlan own, Shape shape, Inventory inventory) {
 	}
 
 	public ClusterPlan plan() {
+		return plan(this.own.parts());
+	}
+
+	/** See {@link ClusterPlan#sketch}. */
+	public ClusterPlan sketch() {
+		return plan(List.of());
+	}
+
+	private ClusterPlan plan(List<Part> parts) {
 		return ClusterPlan.of(
 				FailoverLimits.withFewerReplicas(this.own, this.shape, Message.of("setting.fewer-replicas")),
-				this.shape, this.inventory, this.own.parts());
+				this.shape, this.inventory, parts);
 	}
 
 	/** Returns whether one backup host keeps the repositories of both clusters. */

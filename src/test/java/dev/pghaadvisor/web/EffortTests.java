@@ -1,7 +1,10 @@
 package dev.pghaadvisor.web;
 
+import java.util.Map;
+
 import dev.pghaadvisor.advice.Advisor;
 import dev.pghaadvisor.advice.Effort;
+import dev.pghaadvisor.store.Reports;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -13,7 +16,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @PagesTest
 class EffortTests {
 
-	private static final String UNMET = "rto=30s&availability=99.999&sites=two";
+	/** No other test has these answers, so nothing is planned for them yet. */
+	private static final String UNMET = "rto=30s&availability=99.999&sites=two&storage=hdd&logging=sessions";
 
 	@Autowired
 	private MockMvcTester mvc;
@@ -39,6 +43,26 @@ class EffortTests {
 		assertThat(effort.remedyTrials().sum()).isEqualTo(trials);
 		assertThat(this.mvc.get().uri("/advice?" + UNMET)).hasStatusOk();
 		assertThat(effort.remedyTrials().sum()).isGreaterThan(trials);
+	}
+
+	@Test
+	void thePageAndTheZipShareTheClustersThatTheyCompare() {
+		String answers = "?rto=30s&availability=99.999&work=analytics&storage=hdd";
+		assertThat(this.mvc.get().uri("/advice/bundle.zip" + answers)).hasStatusOk();
+		long trials = this.advisor.effort().remedyTrials().sum();
+		assertThat(this.mvc.get().uri("/advice" + answers)).hasStatusOk();
+		assertThat(this.advisor.effort().remedyTrials().sum()).isEqualTo(trials);
+	}
+
+	@Test
+	void onlyTheFirstVisitOfASharedReportPlansIt(@Autowired Reports reports) {
+		String page = "/r/"
+				+ reports.create(this.advisor.consult(Map.of("storage", "hdd", "work", "mixed"), Map.of()), false)
+					.token();
+		assertThat(this.mvc.get().uri(page)).hasStatusOk();
+		long evaluations = this.advisor.effort().evaluations().sum();
+		assertThat(this.mvc.get().uri(page)).hasStatusOk();
+		assertThat(this.advisor.effort().evaluations().sum()).isEqualTo(evaluations);
 	}
 
 }

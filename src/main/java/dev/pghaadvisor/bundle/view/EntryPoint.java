@@ -187,7 +187,7 @@ public record EntryPoint(ClusterPlan plan) {
 	/** The entry points of both sites, starting with this one. */
 	private List<EntryPoint> sites() {
 		return Stream
-			.concat(Stream.of(this), OtherSite.of(this.plan).map((other) -> new EntryPoint(other.plan())).stream())
+			.concat(Stream.of(this), OtherSite.of(this.plan).map((other) -> new EntryPoint(other.sketch())).stream())
 			.toList();
 	}
 

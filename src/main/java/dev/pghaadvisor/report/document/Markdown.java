@@ -24,6 +24,13 @@ public final class Markdown {
 
 	private static final Pattern SPECIAL = Pattern.compile("[\\\\`*_{}\\[\\]<>#|]");
 
+	private static final Pattern SPACE = Pattern.compile("\\s+");
+
+	private static final Pattern LAST_ROW = Pattern.compile("(?m)^( {0,2}[-|].*+)\\n(?=[^-| \\n])");
+
+	/** Starts with a plain character, which is much quicker to look for. */
+	private static final Pattern GAP = Pattern.compile("\\n(?:(?<!\\n\\n)(?=#)|\\n{2,})");
+
 	private Markdown() {
 	}
 
@@ -38,9 +45,7 @@ public final class Markdown {
 		StringOutput output = new StringOutput();
 		ENGINE.render(template + ".jte", value, output);
 		// Templates drop or add blank lines around control structures.
-		return output.toString()
-			.replaceAll("(?m)^( {0,2}[-|].*)\\n(?=[^-| \\n])", "$1\n\n")
-			.replaceAll("(?<!\\n)\\n(?=#)|\\n{3,}", "\n\n");
+		return GAP.matcher(LAST_ROW.matcher(output.toString()).replaceAll("$1\n\n")).replaceAll("\n\n");
 	}
 
 	/** The words that the pages have for this key. */
@@ -54,7 +59,7 @@ public final class Markdown {
 
 	/** Escapes text for one line of Markdown. */
 	public static String text(String words) {
-		return SPECIAL.matcher(words.replaceAll("\\s+", " ")).replaceAll("\\\\$0");
+		return SPECIAL.matcher(SPACE.matcher(words).replaceAll(" ")).replaceAll("\\\\$0");
 	}
 
 	/** Escapes a sentence, and marks its commands and file names as code. */

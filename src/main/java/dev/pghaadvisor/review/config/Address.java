@@ -22,6 +22,8 @@ public record Address(String host, String port) {
 		.compile("(?:0|10|127|169[.]254|172[.](?:1[6-9]|2\\d|3[01])|192[.](?:168|0[.][02])"
 				+ "|100[.](?:6[4-9]|[7-9]\\d|1[01]\\d|12[0-7])|198[.](?:1[89]|51[.]100)|203[.]0[.]113)[.]");
 
+	private static final Set<String> WILDCARDS = Set.of("", "*", "0.0.0.0", "::");
+
 	public static Address of(String typed) {
 		String text = typed.strip();
 		text = text.substring(text.contains("://") ? text.indexOf("://") + 3 : 0);
@@ -57,7 +59,7 @@ public record Address(String host, String port) {
 	}
 
 	public boolean isWildcard() {
-		return Set.of("", "*", "0.0.0.0", "::").contains(this.host);
+		return WILDCARDS.contains(this.host);
 	}
 
 	public boolean isIp() {

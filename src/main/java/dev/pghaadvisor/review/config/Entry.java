@@ -25,6 +25,9 @@ public record Entry(Line line, String text, boolean quoted, Map<String, Entry> m
 
 	private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
 
+	private static final Pattern PLACEHOLDER = Pattern
+		.compile("(?s)(?!<hidden(-sample)?-\\d+>)<.*>|[*]+|[$][A-Z_\\d]+|[$][{(].*|[{].*[}]|%.*%");
+
 	public static Entry of(Line line, String text) {
 		return new Entry(line, text, false, Map.of(), List.of());
 	}
@@ -97,7 +100,7 @@ public record Entry(Line line, String text, boolean quoted, Map<String, Entry> m
 
 	/** The browser numbers the weak passwords that it hides, so those can be compared. */
 	public static boolean isPlaceholder(String text) {
-		return text.matches("(?s)(?!<hidden(-sample)?-\\d+>)<.*>|[*]+|[$][A-Z_\\d]+|[$][{(].*|[{].*[}]|%.*%");
+		return PLACEHOLDER.matcher(text).matches();
 	}
 
 	/** A copy with the other's values on top, at every level. */

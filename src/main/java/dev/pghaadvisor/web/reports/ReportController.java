@@ -19,7 +19,6 @@ import dev.pghaadvisor.text.Release;
 import dev.pghaadvisor.web.files.Downloads;
 import dev.pghaadvisor.web.files.FileLinks;
 import dev.pghaadvisor.web.files.FilesPage;
-import dev.pghaadvisor.web.input.Drafts;
 import dev.pghaadvisor.web.input.GivenAnswers;
 import dev.pghaadvisor.web.input.TypedCoverPage;
 import dev.pghaadvisor.web.server.ContentPolicy;
@@ -55,13 +54,13 @@ class ReportController {
 
 	private final StoredPages pages;
 
-	private final Drafts drafts;
+	private final TodaysClusters today;
 
 	private final WebProperties properties;
 
-	ReportController(Advisor advisor, ReportWriter writer, Reports reports, StoredPages pages, Drafts drafts,
+	ReportController(Advisor advisor, ReportWriter writer, Reports reports, StoredPages pages, TodaysClusters today,
 			WebProperties properties) {
-		this.drafts = drafts;
+		this.today = today;
 		this.advisor = advisor;
 		this.writer = writer;
 		this.reports = reports;
@@ -88,7 +87,7 @@ class ReportController {
 		}
 		addWaysOut(report, deletion != null, model);
 		if (isOutdated(report)) {
-			TodaysAdvice.of(new Revision(this.advisor, this.drafts, report), deletion != null)
+			TodaysAdvice.of(new Revision(this.advisor, this.today, report), deletion != null)
 				.ifPresent((today) -> model.addAttribute("today", today));
 			model.addAttribute("otherRelease",
 					report.hasFiles() && !report.generatorVersion().startsWith(Release.NAME + "-"));
@@ -119,7 +118,7 @@ class ReportController {
 	 * Lets a page pass on everything that the report's author entered.
 	 */
 	private void addWaysOut(StoredReport report, boolean mine, Model model) {
-		Revision revision = new Revision(this.advisor, this.drafts, report);
+		Revision revision = new Revision(this.advisor, this.today, report);
 		Map<String, String> again = revision.fields(isOutdated(report));
 		TypedCoverPage.revise(again, report.snapshot().cover(), report.created(), mine);
 		model.addAttribute("again", again);
@@ -145,7 +144,7 @@ class ReportController {
 		StoredReport report = FoundReport.of(this.reports.find(token));
 		if (FilesParameter.of(request) == BundleKind.DEMO) {
 			// Demos aren't stored.
-			Map<String, String> query = new LinkedHashMap<>(new Revision(this.advisor, this.drafts, report).recorded()
+			Map<String, String> query = new LinkedHashMap<>(new Revision(this.advisor, this.today, report).recorded()
 				.spelledOut(this.advisor.ruleBook())
 				.stated());
 			query.putAll(report.snapshot().carried());

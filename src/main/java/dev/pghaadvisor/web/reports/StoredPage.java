@@ -1,12 +1,10 @@
 package dev.pghaadvisor.web.reports;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** A stored HTML document, opened up so that today's bar can stand above its content. */
 public record StoredPage(String html) {
-
-	private static final Pattern STYLE = Pattern.compile("<style[^>]*>(.*?)</style>", Pattern.DOTALL);
 
 	public String language() {
 		return between(" lang=\"", "\"");
@@ -24,7 +22,11 @@ public record StoredPage(String html) {
 	 * The page's own styles, which a content security policy can allow by their hashes.
 	 */
 	List<String> styles() {
-		return STYLE.matcher(this.html).results().map((style) -> style.group(1)).toList();
+		List<String> styles = new ArrayList<>();
+		for (int tag = this.html.indexOf("<style"); tag >= 0; tag = this.html.indexOf("<style", tag + 1)) {
+			styles.add(this.html.substring(this.html.indexOf('>', tag) + 1, this.html.indexOf("</style>", tag)));
+		}
+		return styles;
 	}
 
 	/** Typed text can't contain a tag, because it was escaped. */

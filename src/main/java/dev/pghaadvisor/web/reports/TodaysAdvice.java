@@ -2,12 +2,10 @@ package dev.pghaadvisor.web.reports;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
-import dev.pghaadvisor.advice.Recommendation;
-import dev.pghaadvisor.plan.ClusterPlan;
-import dev.pghaadvisor.report.machines.ChosenSettings;
-import dev.pghaadvisor.report.machines.Machines;
+import dev.pghaadvisor.plan.shape.Topology;
 import dev.pghaadvisor.rules.Design;
 import dev.pghaadvisor.store.Snapshot;
 import dev.pghaadvisor.text.Message;
@@ -32,19 +30,19 @@ public record TodaysAdvice(Message sentence, Map<String, String> fields) {
 		}
 		Map<String, String> fields = revision.asked();
 		TypedCoverPage.revise(fields, then.cover(), revision.report().created(), byAuthor);
-		return difference(then, revision.today(fields)).map((sentence) -> new TodaysAdvice(sentence, fields));
+		return difference(then, revision.today().of(fields)).map((sentence) -> new TodaysAdvice(sentence, fields));
 	}
 
-	private static Optional<Message> difference(Snapshot then, Recommendation today) {
-		ClusterPlan plan = today.plan();
-		if (plan == null) {
+	private static Optional<Message> difference(Snapshot then, TodaysClusters.Outline today) {
+		Topology nodes = today.nodes();
+		if (nodes == null) {
 			return then.design().isEmpty() ? Optional.empty() : Optional.of(Message.of("today.no-design"));
 		}
-		int machines = Machines.of(plan).size();
+		int machines = today.machines();
 		if (then.design().isEmpty()) {
 			return Optional.of(Message.of("today.possible", machines));
 		}
-		Design design = plan.shape().nodes().design();
+		Design design = nodes.design();
 		if (!design.id().equals(then.design())) {
 			return Optional.of(Message.of((design == Design.FULL) ? "today.full" : "today.without-haproxy"));
 		}
@@ -52,10 +50,9 @@ public record TodaysAdvice(Message sentence, Map<String, String> fields) {
 			return Optional.of(Message.of("today.machines", machines, then.machines()));
 		}
 		Map<String, String> settings = then.settings();
-		boolean replicates = ChosenSettings.of(plan, today.advice())
-			.stream()
-			.filter((setting) -> REPLICATION.contains(setting.name()))
-			.allMatch((setting) -> setting.value().equals(settings.getOrDefault(setting.name(), setting.value())));
+		boolean replicates = REPLICATION.stream()
+			.filter((name) -> settings.containsKey(name) && today.settings().containsKey(name))
+			.allMatch((name) -> Objects.equals(settings.get(name), today.settings().get(name)));
 		return replicates ? Optional.empty() : Optional.of(Message.of("today.replication"));
 	}
 

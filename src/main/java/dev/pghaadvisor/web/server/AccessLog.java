@@ -43,7 +43,7 @@ class AccessLog extends OncePerRequestFilter {
 			chain.doFilter(request, response);
 		}
 		finally {
-			if (LOG.isInfoEnabled()) {
+			if (LOG.isInfoEnabled() && !WarmUp.sent(request)) {
 				log(request.getMethod(), masked(request.getRequestURI()), response.getStatus(),
 						System.nanoTime() - began);
 			}

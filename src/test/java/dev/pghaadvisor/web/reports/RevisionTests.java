@@ -54,7 +54,7 @@ class RevisionTests {
 	}
 
 	private Revision revision(Recommendation then, Map<String, String> entered) {
-		return new Revision(ADVISOR, this.drafts,
+		return new Revision(ADVISOR, new TodaysClusters(this.drafts),
 				new StoredReport("token", Instant.EPOCH, "earlier", "earlier",
 						new Snapshot(JsonMapper.shared().valueToTree(new ReportWriter(ADVISOR).view(then))),
 						then.advice().answers().unusual(), then.inventory(), null, null, ScriptZip.NONE, entered,

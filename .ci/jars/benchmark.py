@@ -31,6 +31,7 @@ KINDS: Mapping[str, Callable[[Server, Answers, Answers], Request | None]] = {
     "first preview": lambda server, _, answers: preview(server, answers),
     "later preview": lambda server, _, answers: later_preview(server, answers),
     "shared report": lambda server, _, answers: shared_report(server, answers),
+    "shared report again": lambda server, _, answers: visited(server, shared_report(server, answers)),
     "review": lambda *_: Request("/review/example"),
     "advice API": lambda _, __, answers: Request.api("advice", answers),
     "zip": lambda _, __, answers: Request.api("bundle.zip", answers),
@@ -79,6 +80,11 @@ def later_preview(server: Server, answers: Answers) -> Request | None:
 def shared_report(server: Server, answers: Answers) -> Request:
     created = server.send(Request.api("reports", answers))
     return Request("/r/" + created.headers["Location"].rsplit("/", 1)[1])
+
+
+def visited(server: Server, request: Request) -> Request:
+    server.send(request)
+    return request
 
 
 def changes(server: Server, count: int, seed: int) -> Iterator[tuple[str, Answers, Answers]]:

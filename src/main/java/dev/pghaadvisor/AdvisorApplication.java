@@ -4,10 +4,9 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 
 import dev.pghaadvisor.cli.Commands;
-import dev.pghaadvisor.web.server.WarmUp;
 
-import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 
 /** Runs a command, or starts the web application. */
@@ -26,7 +25,8 @@ public class AdvisorApplication {
 		// H2 would otherwise cache report texts, even deleted ones (SysProperties,
 		// OBJECT_CACHE).
 		System.setProperty("h2.objectCache", "false");
-		WarmUp.start(SpringApplication.run(AdvisorApplication.class, args).getEnvironment());
+		// Tests don't start here, so no request of the warm-up gets between theirs.
+		new SpringApplicationBuilder(AdvisorApplication.class).properties("advisor.warm-up=true").run(args);
 	}
 
 }

@@ -14,15 +14,21 @@ import java.util.UUID;
 import jakarta.servlet.http.HttpServletRequest;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
+import org.springframework.stereotype.Component;
 
 /**
  * Opens a newcomer's pages once after the start. The first request for each takes up to
  * seconds, because it loads classes and templates.
  */
-public final class WarmUp {
+@Component
+@ConditionalOnBooleanProperty("advisor.warm-up")
+final class WarmUp implements ApplicationListener<ApplicationReadyEvent> {
 
 	/**
 	 * None of these stores anything. The evidence dates the recordings, which all reports
@@ -35,11 +41,9 @@ public final class WarmUp {
 	/** Nobody can guess it, and so keep their requests out of the log. */
 	private static final String AGENT = UUID.randomUUID().toString();
 
-	private WarmUp() {
-	}
-
-	/** Returns at once. */
-	public static void start(Environment environment) {
+	@Override
+	public void onApplicationEvent(ApplicationReadyEvent event) {
+		Environment environment = event.getApplicationContext().getEnvironment();
 		Thread.ofPlatform().name("warm-up").daemon().start(() -> {
 			try {
 				openPages(environment);

@@ -498,7 +498,7 @@
 - id: strict-sla-needs-people
   denies: availability
   when: { failover: [automatic], availability: ["99.99", "99.999", "99.95"], team: [none] }
-  then: { suggest: { message: "No design reaches 99.9% availability with no one on call.", change: "Put someone in charge of the cluster, or use a managed service.", fix: { team: generalist } } }
+  then: { suggest: { message: "No design reaches 99.9% availability with no one in charge.", change: "Put someone in charge of the cluster, or use a managed service.", fix: { team: generalist } } }
   because: A full disk, a failed replica or a lost quorum requires manual intervention.
   sources: [judgement]
 - id: one-zone-is-one-failure
@@ -514,6 +514,6 @@
 - id: important-clusters-need-people
   denies: availability
   when: { failover: [automatic], criticality: [business, revenue, mission-critical], team: [none], availability: ["99.9"], network: [same-l2, routed, other-cloud, openstack] }
-  then: { suggest: { message: "No design reaches 99.9% availability with no one on call.", change: "Put someone in charge of the cluster, or use a managed service.", fix: { team: generalist } } }
+  then: { suggest: { message: "No design reaches 99.9% availability with no one in charge.", change: "Put someone in charge of the cluster, or use a managed service.", fix: { team: generalist } } }
   because: A full disk, a failed replica or a lost quorum requires manual intervention.
   sources: [judgement]

@@ -76,7 +76,8 @@ record DowntimeOptions(TradeOffs tradeOffs) {
 	}
 
 	private boolean isUpgrade(String question, String option) {
-		if (!isOffered(Map.of(question, option))) {
+		boolean hasBackups = question.equals("backups") && this.tradeOffs.plan().shape().addOns().backedUp();
+		if (hasBackups || !isOffered(Map.of(question, option))) {
 			return false;
 		}
 		String given = this.tradeOffs.plan().advice().answers().option(question);
@@ -103,9 +104,7 @@ record DowntimeOptions(TradeOffs tradeOffs) {
 		if (!isOffered(change)) {
 			return Optional.empty();
 		}
-		return this.tradeOffs.trials()
-			.of(change, layout)
-			.map((trial) -> new DowntimeOption(change, trial, reachable, this.tradeOffs.of(trial)));
+		return this.tradeOffs.trials().of(change, layout).map((trial) -> new DowntimeOption(change, trial, reachable));
 	}
 
 	/** A custom rules folder can lack a question. */

@@ -13,6 +13,7 @@ import dev.pghaadvisor.advice.layout.CandidateRanking;
 import dev.pghaadvisor.advice.layout.DecisionReason;
 import dev.pghaadvisor.advice.layout.Subject;
 import dev.pghaadvisor.forecast.outage.OutageBound;
+import dev.pghaadvisor.forecast.requirement.Requirement;
 import dev.pghaadvisor.plan.ClusterPlan;
 import dev.pghaadvisor.plan.OtherSite;
 import dev.pghaadvisor.plan.inventory.AskedCluster;
@@ -216,7 +217,7 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Candidate cu
 		costs.addAll(lostProtection(then));
 		costs.addAll(sharedLayers(then.trial().nodes()));
 		longerOutage(then.trial()).ifPresent(costs::add);
-		if (isOnCall(then.trial()) && !isOnCall(this.current)) {
+		if (then.trial().isOnCall() && !this.current.isOnCall()) {
 			costs.add(Message.of("trade.on-call"));
 		}
 		if (then.trial().machines() > this.current.machines()) {
@@ -229,26 +230,23 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Candidate cu
 		return costs.stream().distinct().toList();
 	}
 
-	private static boolean isOnCall(Candidate trial) {
-		return trial.sketch().advice().answers().is("team", "pager", "dba-on-call");
-	}
-
 	private List<Message> lostRequirements(Candidate then) {
 		// One server misses a requirement by far more than the cluster that just misses
 		// it.
 		boolean givesUpFailover = then.nodes().single() && !this.current.nodes().single();
-		List<Message> lost = then.unmet()
+		List<String> lost = then.unmet()
 			.stream()
 			.filter(plan().advice().answers()::isAsked)
 			.filter((question) -> this.current.meets(question) || then.missed().contains(question)
 					&& (givesUpFailover || !this.current.missed().contains(question)))
-			.map((question) -> Message.of("requirement." + question))
 			.toList();
-		if (lost.isEmpty()) {
-			return List.of();
-		}
-		return List.of((lost.size() == 1) ? Message.of("trade.requirement", lost.get(0))
-				: Message.of("trade.requirements", Message.quoted(lost)));
+		// One server is judged by one failure, so a cluster that needs two isn't worse.
+		boolean needsTwo = lost.contains("rpo") && this.current.nodes().single() && then.assessment().loss().rare();
+		return Stream
+			.of(Requirement.unmet(lost.stream().filter((question) -> !needsTwo || !question.equals("rpo")).toList()),
+					Message.of("tile.second-failure").when(needsTwo))
+			.filter((cost) -> !cost.isEmpty())
+			.toList();
 	}
 
 	private List<Message> lostProtection(Outcome then) {
@@ -293,15 +291,19 @@ record TradeOffs(RuleBook book, Evaluation now, AskedCluster asked, Candidate cu
 		return then.warnings()
 			.stream()
 			.filter((one) -> one.effect() instanceof Effect.Warn warn && warn.harm().compareTo(Harm.SERIOUS) <= 0)
-			// Two rules can give the same warning.
-			.filter((one) -> this.now.warnings()
-				.stream()
+			// Two rules can give the same warning, and a report without playbooks omits
+			// some.
+			.filter((one) -> Stream.concat(this.now.warnings().stream(), withoutPlaybooks())
 				.noneMatch((old) -> old.rule().equals(one.rule()) || sameHeadline(old, one)))
 			// A standby site that stays adds no risk, whichever rule names it.
 			.filter((one) -> !(OtherSite.of(plan()).isPresent() && one.answers().containsKey("sites")
 					&& OtherSite.of(then.trial().sketch()).isPresent()))
 			.filter((one) -> this.current.meets("rto")
 					|| !this.book.traits(one.rule()).denies().equals(Optional.of("rto")));
+	}
+
+	private Stream<Finding> withoutPlaybooks() {
+		return plan().shape().platform().installed() ? Stream.empty() : plan().advice().warnings().stream();
 	}
 
 	/** Two rules can warn of the same thing, for different answers. */

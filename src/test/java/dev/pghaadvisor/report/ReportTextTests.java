@@ -35,7 +35,7 @@ class ReportTextTests {
 					hosts=one&backups=none&criticality=internal | {price.one-server} |
 					team=dba-on-call&failure-domains=shared | {recovery.until-rebuilt} | {recovery.wait}
 					drivers=multi-host&sites=two-and-witness&hosts=three | only have one replica |
-					hosts=one | {row.entry.direct} | our defaults
+					hosts=one | {row.entry.direct} | others are defaults
 					hosts=two&backups=own | {price.promotion} | {tile.second-failure}
 					network=routed&hosts=three&drivers=single-host | {row.entry.no-address} | {row.entry.multi-host}
 					network=aws | {row.entry.cloud} | Keepalived

@@ -147,6 +147,11 @@ public final class Candidate {
 		return Shortfalls.outageLimitsBelow(this.assessment.outage().seconds());
 	}
 
+	/** Returns whether someone responds round the clock. */
+	public boolean isOnCall() {
+		return sketch().advice().answers().is("team", "pager", "dba-on-call");
+	}
+
 	/** A question without a verdict asks for nothing, so it is met. */
 	public boolean meets(String question) {
 		return statuses().getOrDefault(question, Requirement.Status.MET) == Requirement.Status.MET;

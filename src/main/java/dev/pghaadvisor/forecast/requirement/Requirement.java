@@ -1,5 +1,7 @@
 package dev.pghaadvisor.forecast.requirement;
 
+import java.util.List;
+
 import dev.pghaadvisor.questionnaire.Named;
 import dev.pghaadvisor.text.Message;
 
@@ -40,6 +42,16 @@ public record Requirement(String question, Status status, Message reason) {
 
 	public boolean missed() {
 		return this.status == Status.MISSED;
+	}
+
+	/** Says that the requirements of these questions aren't met, if there are any. */
+	public static Message unmet(List<String> questions) {
+		List<Message> names = questions.stream().map((question) -> Message.of("requirement." + question)).toList();
+		return switch (names.size()) {
+			case 0 -> Message.NONE;
+			case 1 -> Message.of("trade.requirement", names.getFirst());
+			default -> Message.of("trade.requirements", Message.quoted(names));
+		};
 	}
 
 }

@@ -13,6 +13,7 @@ import dev.pghaadvisor.forecast.Assessment;
 import dev.pghaadvisor.forecast.availability.Availability;
 import dev.pghaadvisor.forecast.availability.Event;
 import dev.pghaadvisor.forecast.availability.Promise;
+import dev.pghaadvisor.forecast.requirement.Requirement;
 import dev.pghaadvisor.forecast.survival.DataLoss;
 import dev.pghaadvisor.report.drawing.FailureChart;
 import dev.pghaadvisor.report.failures.Durations;
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 /** Words "What the machines buy", with a bar for each planned cluster. */
 public final class DowntimeBars {
 
-	/** The columns show the other costs, and the page that opens lists its risks. */
-	private static final Set<String> COSTS = Set.of("trade.requirement", "trade.requirements");
+	/** The columns show how each option does on these requirements. */
+	private static final Set<String> IN_COLUMNS = Set.of("rto", "rpo", "availability");
 
 	/** A target further out than this would shrink the bars to nothing. */
 	private static final double FARTHEST_TARGET = 3;
@@ -51,7 +52,7 @@ public final class DowntimeBars {
 	}
 
 	private DowntimeChart chart() {
-		DowntimeOption current = new DowntimeOption(Map.of(), new Candidate(this.own), false, List.of());
+		DowntimeOption current = new DowntimeOption(Map.of(), new Candidate(this.own), false);
 		List<DowntimeOption> all = Stream.concat(Stream.of(current), this.options.stream())
 			.sorted(Comparator.comparing(DowntimeOption::minutes).reversed())
 			.toList();
@@ -60,7 +61,7 @@ public final class DowntimeBars {
 		boolean marked = this.own.availability().hasTarget() && target.allowedMinutes() < FARTHEST_TARGET * longest;
 		double axis = marked ? Math.max(longest, target.allowedMinutes()) : longest;
 		Message mark = marked ? Message.of("chart.target", Decimal.of(target.id())) : Message.NONE;
-		return new DowntimeChart(lead(), all.stream().map((option) -> bar(option, axis)).toList(),
+		return new DowntimeChart(lead(), all.stream().map((option) -> bar(option, all, axis)).toList(),
 				marked ? FailureChart.percent(target.allowedMinutes(), axis) : "",
 				mark.then(Message.of("chart.basis")));
 	}
@@ -70,13 +71,23 @@ public final class DowntimeBars {
 			.filter((one) -> one.change().containsKey("hosts") && !one.change().containsKey("team"))
 			.map((one) -> one.cluster().assessment())
 			.findFirst()
-			.map((other) -> this.own.shape().single() ? gain(other, this.own) : gain(this.own, other).then(fits(other)))
+			.map((other) -> this.own.shape().single() ? gain(other, this.own)
+					: gain(this.own, other).then(fits(other).when(!sharesHardware(this.own))))
 			.orElse(Message.NONE);
 	}
 
 	private static Message gain(Assessment cluster, Assessment server) {
 		return Message.of("chart.gain", outage(server), outage(cluster))
-			.when(server.shape().single() && !cluster.outage().lost().unbounded());
+			.when(server.shape().single() && !cluster.outage().lost().unbounded() && !sharesHardware(cluster));
+	}
+
+	private static boolean sharesHardware(Assessment cluster) {
+		return cluster.plan().advice().answers().is("failure-domains", "shared");
+	}
+
+	private static Message withSharedHardware(Assessment cluster) {
+		return (sharesHardware(cluster) && !cluster.outage().lost().unbounded()) ? Message.of("chart.unless-shared",
+				outage(cluster), Durations.roughly(cluster.repair(Event.TWO_HOSTS).minutes())) : outage(cluster);
 	}
 
 	private Message fits(Assessment server) {
@@ -85,23 +96,30 @@ public final class DowntimeBars {
 				? Message.of("chart.server-fits", Decimal.of(year.target().id())) : Message.NONE;
 	}
 
-	private DowntimeChart.Bar bar(DowntimeOption option, double axis) {
+	private DowntimeChart.Bar bar(DowntimeOption option, List<DowntimeOption> all, double axis) {
 		Assessment cluster = option.cluster().assessment();
-		Message misses = option.costs()
-			.stream()
-			.filter((cost) -> COSTS.contains(cost.key()))
-			.reduce(Message.NONE, Message::then);
 		String query = option.reachable()
 				? ReportView.query(this.recommendation.advice().answers().with(option.change()).given()) : "";
-		Message outage = cluster.shape().single() ? withFrequency(cluster) : outage(cluster);
-		return new DowntimeChart.Bar(title(option), option.change().isEmpty(), needs(option), misses, outage,
-				Message.of("chart.loss", loss(cluster)), cluster.availability().downtime().words(),
+		Message outage = cluster.shape().single() ? withFrequency(cluster) : withSharedHardware(cluster);
+		return new DowntimeChart.Bar(title(option), option.change().isEmpty(), needs(option), misses(option, all),
+				outage, Message.of("chart.loss", loss(cluster)), cluster.availability().downtime().words(),
 				FailureChart.percent(option.minutes(), axis), query);
 	}
 
-	private static Message needs(DowntimeOption option) {
+	/** A requirement that no option meets says nothing about their difference. */
+	private Message misses(DowntimeOption option, List<DowntimeOption> all) {
+		return Requirement.unmet(option.cluster()
+			.unmet()
+			.stream()
+			.filter(this.recommendation.advice().answers()::isAsked)
+			.filter((question) -> !IN_COLUMNS.contains(question))
+			.filter((question) -> all.stream().anyMatch((one) -> one.cluster().meets(question)))
+			.toList());
+	}
+
+	private Message needs(DowntimeOption option) {
 		Message machines = Message.of("chart.machines", option.cluster().machines());
-		boolean staff = option.costs().contains(Message.of("trade.on-call"));
+		boolean staff = option.cluster().isOnCall() && !new Candidate(this.own).isOnCall();
 		return staff ? Message.of("chart.and-staff", machines) : machines;
 	}
 

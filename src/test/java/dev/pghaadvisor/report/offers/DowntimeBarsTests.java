@@ -26,7 +26,6 @@ class DowntimeBarsTests {
 	@Test
 	void oneServerIsOnlySaidToFitATargetThatItMeets() {
 		assertThat(chart("availability=99.95").lead().key()).isEqualTo("chart.gain");
-		assertThat(chart("availability=99.95").bars().getFirst().misses().key()).isEqualTo("trade.requirement");
 	}
 
 	@Test
@@ -36,9 +35,27 @@ class DowntimeBarsTests {
 	}
 
 	@Test
-	void oneServerAlsoNamesWhatTheClusterMisses() {
-		assertThat(chart("availability=99.999").bars().getFirst().misses().english())
-			.contains(Sentences.said("requirement.availability"));
+	void aBarOnlyNamesTheMissesThatNoColumnShowsAndAnotherBarMeets() {
+		DowntimeChart chart = chart("availability=99.999&rpo=zero&read-scaling=now&failover-errors=not-tolerated");
+		assertThat(chart.bars().getFirst().misses().english())
+			.isEqualTo(Sentences.said("trade.requirement", Sentences.said("requirement.read-scaling")));
+		assertThat(chart.bars()).filteredOn(DowntimeChart.Bar::own)
+			.singleElement()
+			.matches((bar) -> bar.misses().isEmpty());
+	}
+
+	@Test
+	void aClusterOnSharedHardwareCanBeDownAsLongAsOneServer() {
+		DowntimeChart chart = chart("failure-domains=shared");
+		assertThat(chart.lead().english()).isEmpty();
+		assertThat(chart.bars()).filteredOn(DowntimeChart.Bar::own)
+			.singleElement()
+			.matches((bar) -> bar.outage().english().matches(".*, or 19.h if the shared hardware dies"));
+	}
+
+	@Test
+	void backupsAreNotOfferedTwice() {
+		assertThat(titles(chart("hosts=two&backups=s3"))).doesNotContain("option.as-cluster", "option.backups.host");
 	}
 
 	@Test

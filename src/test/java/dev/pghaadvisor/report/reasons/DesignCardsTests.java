@@ -71,7 +71,7 @@ class DesignCardsTests {
 	@Test
 	void haproxyIsNotSaidToKeepConnections() {
 		assertThat(compare("failover-errors=not-tolerated").cards().getLast().because().english())
-			.contains("breaks the same connections");
+			.contains("breaks no more connections");
 	}
 
 	@Test

@@ -70,7 +70,7 @@ class SafeDefaultsTests {
 		assertThat(this.mvc.get()
 			.uri(Forms.create(this.mvc, "criticality", "internal").getResponse().getHeader(HttpHeaders.LOCATION)))
 			.bodyText()
-			.contains("<strong>Internal tool</strong>", ", Outages under an hour,", "the others our defaults");
+			.contains("<strong>Internal tool</strong>", ", Outages under an hour,", "The others are defaults");
 		Answers wizard = Answers.of(this.advisor.questionnaire(), Map.of());
 		assertThat(this.advisor.ruleBook()
 			.rules()

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.web.util.HtmlUtils;
 
 import static dev.pghaadvisor.support.Sentences.said;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -70,7 +71,7 @@ class DatabaseSizeTests {
 	void aLabsPagesSuggestTheSmallestSizeAndNoInstaller() {
 		assertThat(this.mvc.get().uri("/advisor?step=all&criticality=lab")).bodyText().contains("Suggested: Up to 50");
 		assertThat(this.mvc.get().uri("/advice?criticality=lab")).bodyText()
-			.contains("155\u00a0GB of disk", said("step.unpack"))
+			.contains("155\u00a0GB of disk", HtmlUtils.htmlEscape(said("step.unpack"), "UTF-8"))
 			.doesNotContain("ansible-playbook");
 	}
 

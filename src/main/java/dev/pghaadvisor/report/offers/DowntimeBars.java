@@ -160,8 +160,11 @@ public final class DowntimeBars {
 		if (cluster.shape().single()) {
 			return cluster.serverLoss().words();
 		}
-		// The bound only holds at peak load, and the other options show their usual loss.
 		DataLoss loss = cluster.loss();
+		if (!loss.possible() && sharesHardware(cluster)) {
+			return Message.of("loss.none-with-disks");
+		}
+		// The bound only holds at peak load, and the other options show their usual loss.
 		return (loss.possible() && !loss.rare()) ? Message.of("tile.under-a-second") : loss.words();
 	}
 

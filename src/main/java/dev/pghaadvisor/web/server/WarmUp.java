@@ -38,7 +38,7 @@ final class WarmUp implements ApplicationListener<ApplicationReadyEvent> {
 			"/evidence", "/advice/bundle.zip?availability=99.999&rto=30s&sites=two&pooler=transaction",
 			"/review/example");
 
-	/** Nobody can guess it, and so keep their requests out of the log. */
+	/** Random, so that other clients can't use it to stay out of the access log. */
 	private static final String AGENT = UUID.randomUUID().toString();
 
 	@Override

@@ -50,7 +50,8 @@ class DowntimeBarsTests {
 		assertThat(chart.lead().english()).isEmpty();
 		assertThat(chart.bars()).filteredOn(DowntimeChart.Bar::own)
 			.singleElement()
-			.matches((bar) -> bar.outage().english().matches(".*, or 19.h if the shared hardware dies"));
+			.matches((bar) -> bar.outage().english().matches(".*, or 19.h if the shared hardware dies"))
+			.matches((bar) -> bar.loss().english().endsWith("if disks survive"));
 	}
 
 	@Test

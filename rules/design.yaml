@@ -43,20 +43,20 @@
   when: { rto: [hour], failover-errors: [tolerated], criticality: [business, revenue, mission-critical] }
   then: { suffice: simple }
   lead: You accept an hour's outage and broken connections, so fewer parts matter most.
-  because: HAProxy only reports a failure about 20 s sooner, which is no gain if you can wait an hour.
+  because: HAProxy only reports a failure up to 20 s sooner, which is no gain if you can wait an hour.
   sources: [designs, judgement]
 # With less at stake, only an SLA or planned reads favour HAProxy enough. For those, wizard.yaml derives no hour.
 - id: an-hour-outweighs-the-sla
   when: { rto: [hour], failover-errors: [tolerated], criticality: [lab, internal], availability: ["99.95", "99.99", "99.999"] }
   then: { suffice: simple }
   lead: You accept an hour's outage and broken connections, so fewer parts matter most.
-  because: HAProxy only reports a failure about 20 s sooner, which is no gain if you can wait an hour.
+  because: HAProxy only reports a failure up to 20 s sooner, which is no gain if you can wait an hour.
   sources: [designs, judgement]
 - id: an-hour-outweighs-planned-reads
   when: { rto: [hour], failover-errors: [tolerated], criticality: [lab, internal], read-scaling: [planned] }
   then: { suffice: simple }
   lead: You accept an hour's outage and broken connections, so fewer parts matter most.
-  because: HAProxy only reports a failure about 20 s sooner, which is no gain if you can wait an hour.
+  because: HAProxy only reports a failure up to 20 s sooner, which is no gain if you can wait an hour.
   sources: [designs, judgement]
 # With more at stake, a list of hosts only suffices where a load balancer would suffice without it.
 - id: drivers-in-a-cloud

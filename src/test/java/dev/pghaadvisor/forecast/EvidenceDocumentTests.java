@@ -26,10 +26,13 @@ class EvidenceDocumentTests {
 	private static final EvidenceDocument DOCUMENT = new EvidenceDocument(
 			new Advisor(EvidenceJudge.BOOK, Measurements.bundled()));
 
+	/** Only the Evidence page has the tables after these. */
+	private static final int POWER_LOSSES = 2;
+
 	@Test
 	void documentMatchesTheRecordings() throws IOException {
 		PublishedTable.compare(Path.of("docs/forecast.md"), DOCUMENT.headline());
-		for (DesignTable table : DesignTable.of()) {
+		for (DesignTable table : DesignTable.of().subList(0, POWER_LOSSES)) {
 			PublishedTable.compare(Path.of("docs/simple-or-full.md"), EvidenceDocument.designs(table));
 		}
 	}

@@ -58,6 +58,9 @@ class DemoIT {
 
 	private static final String HANGS = "Waiting query, default settings: STILL WAITING";
 
+	/** The README shows the range of these runs. */
+	private static final int CABLE_RUNS = 3;
+
 	private static Docker docker;
 
 	@Autowired
@@ -92,9 +95,11 @@ class DemoIT {
 	@DisplayName("1-simple")
 	void theSimpleDesignLeavesAQueryWaiting() throws IOException, URISyntaxException {
 		RunningDemo demo = start(SIMPLE);
-		List<String> cable = pullTheCable(demo, "cable", demo.healthy().group(1));
-		assertThat(cable).hasSize(3).anyMatch((line) -> line.startsWith(HANGS));
-		assertThat(errorAfter(cable, "our")).isLessThanOrEqualTo(30);
+		for (int run = 0; run < CABLE_RUNS; run++) {
+			List<String> cable = pullTheCable(demo, "cable", demo.healthy().group(1));
+			assertThat(cable).hasSize(3).anyMatch((line) -> line.startsWith(HANGS));
+			assertThat(errorAfter(cable, "our")).isLessThanOrEqualTo(30);
+		}
 		kill(demo, "LEADER", demo.healthy().group(1));
 		demo.healthy();
 		switchOver(demo);
@@ -106,36 +111,22 @@ class DemoIT {
 	@DisplayName("2-full")
 	void haproxyFreesQueriesAndKeepsReadsUnlessItIsCutOffToo() throws IOException {
 		RunningDemo demo = start(Map.of());
-		MatchResult roles = demo.healthy();
-		while (roles.group(1).equals(roles.group(2))) {
-			assertThat(lost(switchOver(demo))).isZero();
-			roles = demo.healthy();
-		}
-		List<String> elsewhere = pullTheCable(demo, "cable", roles.group(1));
-		assertThat(elsewhere).contains("Reads kept working.");
-		assertThat(List.of(errorAfter(elsewhere, "default"), errorAfter(elsewhere, "our"))).allMatch((s) -> s <= 10);
-		assertThat(lost(elsewhere)).isZero();
+		for (int run = 0; run < CABLE_RUNS; run++) {
+			List<String> elsewhere = pullTheCable(demo, "cable", leadWithoutTheVip(demo).group(1));
+			assertThat(elsewhere).contains("Reads kept working.");
+			assertThat(List.of(errorAfter(elsewhere, "default"), errorAfter(elsewhere, "our")))
+				.allMatch((s) -> s <= 10);
+			assertThat(lost(elsewhere)).isZero();
 
-		roles = demo.healthy();
-		if (!roles.group(1).equals(roles.group(2))) {
-			demo.type("docker compose exec pg1 patronictl switchover --force --candidate " + roles.group(2));
-			demo.summary();
-			roles = demo.healthy();
+			List<String> together = pullTheCable(demo, "cable with the VIP", leadWithTheVip(demo));
+			assertThat(together).anyMatch((line) -> line.startsWith(HANGS))
+				.anyMatch((line) -> line.startsWith("Reads stopped"));
+			assertThat(errorAfter(together, "our")).isLessThanOrEqualTo(30);
+			assertThat(lost(together)).isZero();
 		}
-		assertThat(roles.group(1)).isEqualTo(roles.group(2));
-		List<String> together = pullTheCable(demo, "cable with the VIP", roles.group(1));
-		assertThat(together).anyMatch((line) -> line.startsWith(HANGS))
-			.anyMatch((line) -> line.startsWith("Reads stopped"));
-		assertThat(errorAfter(together, "our")).isLessThanOrEqualTo(30);
-		assertThat(lost(together)).isZero();
-
-		roles = demo.healthy();
-		do {
-			assertThat(lost(switchOver(demo))).isZero();
-			roles = demo.healthy();
-		}
-		while (roles.group(1).equals(roles.group(2)));
-		assertThat(lost(kill(demo, "VIP_HOST", roles.group(2)))).isZero();
+		demo.healthy();
+		assertThat(lost(switchOver(demo))).isZero();
+		assertThat(lost(kill(demo, "VIP_HOST", leadWithoutTheVip(demo).group(2)))).isZero();
 		demo.healthy();
 		assertThat(query(demo, "15433", "SELECT pg_is_in_recovery()")).isEqualTo("t");
 		restartAndRemove(demo);
@@ -231,6 +222,28 @@ class DemoIT {
 		this.figures.accept("memory with page cache: " + bytes / 1_000_000 + " MB");
 		assertThat(bytes).isBetween(100_000_000L, 1_000_000_000L);
 		return demo;
+	}
+
+	/** Returns the leader and the VIP's host, after switchovers have separated them. */
+	private MatchResult leadWithoutTheVip(RunningDemo demo) throws IOException {
+		MatchResult roles = demo.healthy();
+		while (roles.group(1).equals(roles.group(2))) {
+			assertThat(lost(switchOver(demo))).isZero();
+			roles = demo.healthy();
+		}
+		return roles;
+	}
+
+	/** Makes the VIP's host the leader, and returns it. */
+	private static String leadWithTheVip(RunningDemo demo) throws IOException {
+		MatchResult roles = demo.healthy();
+		if (!roles.group(1).equals(roles.group(2))) {
+			demo.type("docker compose exec pg1 patronictl switchover --force --candidate " + roles.group(2));
+			demo.summary();
+			roles = demo.healthy();
+		}
+		assertThat(roles.group(1)).isEqualTo(roles.group(2));
+		return roles.group(1);
 	}
 
 	private List<String> pullTheCable(RunningDemo demo, String name, String leader) throws IOException {

@@ -3,8 +3,9 @@ package dev.pghaadvisor.lab.suite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.IntSummaryStatistics;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -61,26 +62,40 @@ class ResultsPageTests {
 	}
 
 	private static String demoRow(String title, String step, String figure) throws IOException {
-		Matcher printed = Pattern.compile("default settings: (.*) ==> .*our settings: (.*)")
-			.matcher(
-					latest("demo", step, figure).replace("error after ", "").replace("STILL WAITING", "still waiting"));
-		assertThat(printed.find()).as(step + " " + figure).isTrue();
-		return "| %s | %s | %s |\n".formatted(title, printed.group(1), printed.group(2));
+		List<String> runs = latest("demo", step, figure);
+		return "| %s | %s | %s |\n".formatted(title, waited(runs, "default"), waited(runs, "our"));
 	}
 
-	private static String latest(String suite, String step, String figure) throws IOException {
+	/** The range of all runs, which must have ended in the same way. */
+	private static String waited(List<String> runs, String settings) {
+		List<MatchResult> waits = Pattern.compile(settings + " settings: (error|STILL WAITING) after (\\d+) s")
+			.matcher(String.join("\n", runs))
+			.results()
+			.toList();
+		String end = waits.getFirst().group(1);
+		assertThat(waits).hasSameSizeAs(runs).allMatch((wait) -> wait.group(1).equals(end));
+		IntSummaryStatistics seconds = waits.stream()
+			.mapToInt((wait) -> Integer.parseInt(wait.group(2)))
+			.summaryStatistics();
+		String longest = (seconds.getMax() > seconds.getMin()) ? "–" + seconds.getMax() : "";
+		return (end.equals("error") ? "" : "still waiting after ") + seconds.getMin() + longest + " s";
+	}
+
+	/** The figures that start with these words, from the step's latest pass. */
+	private static List<String> latest(String suite, String step, String figure) throws IOException {
 		return Run.recorded()
 			.stream()
 			.filter((run) -> run.suite().equals(suite))
 			.flatMap((run) -> run.step(step).filter(Run.Step::passed).stream())
-			.flatMap((passed) -> passed.figures().stream().filter((one) -> one.startsWith(figure)))
+			.map((passed) -> passed.figures().stream().filter((one) -> one.startsWith(figure)).toList())
+			.filter((figures) -> !figures.isEmpty())
 			.reduce((earlier, later) -> later)
 			.orElseThrow();
 	}
 
 	private static String waits(String design, String step, String figure) throws IOException {
 		return Pattern.compile("[:,] (\\w+) (\\d+) s")
-			.matcher(latest("clients", step, figure))
+			.matcher(latest("clients", step, figure).getLast())
 			.results()
 			.map((wait) -> design + "." + wait.group(1) + "=" + wait.group(2) + "\n")
 			.collect(Collectors.joining());

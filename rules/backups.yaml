@@ -44,7 +44,7 @@ rules:
     sources: [pgbackrest]
   - id: backups-need-their-passphrase
     when: { backups: [host, witness, s3] }
-    then: { warn: { message: "If you lose the passphrase, you can't restore any backup.", change: "Keep a copy of the bundle's secrets folder outside the cluster." } }
+    then: { warn: { message: "If you lose the backups' passphrase, you can't restore them.", change: "Keep a copy of the bundle's secrets folder outside the cluster." } }
     because: The backups are encrypted with a passphrase that only you have.
     sources: [pgbackrest]
   - id: backups-by-hand

@@ -24,7 +24,7 @@ class ReportTextTests {
 					hosts=one&replication=quorum&rpo=minutes&write-load=low | {action.pair} | {remedy.none}
 					criticality=revenue&etcd=existing&network=gcp&read-age=minutes&read-scaling=now&replication=strict&rto=30s&second-site=three&sites=distant&write-load=heavy | {action.rto.60s} | {action.rto.minutes}
 							criticality=business | {recovery.restore} |
-					criticality=business | You can lose committed transactions | is within our estimate
+					criticality=business | You can lose committed transactions | We estimate that you meet
 					criticality=business | {recovery.until-freed} | earlier files
 					criticality=internal&rpo=minutes | {trade.writes-stop} | {action.replication.sync}
 					availability=best-effort | {tile.average} |
@@ -51,7 +51,7 @@ class ReportTextTests {
 					sites=three | {order.site:site2} |
 					sites=two | {order.second-site:pg1-b and backup1} | {row.entry.one-subnet}
 					hosts=two&backups=s3&drivers=multi-host | {row.entry.both-listed} | {row.entry.other-address}
-					sites=two&existing-data=same | {existing.add-site-later} | All hosts must be new
+					sites=two&existing-data=same | {existing.add-site-later} | keep your server, because
 					read-scaling=now | {row.reads.age:10} | {row.reads.any-age}
 					criticality=internal&rpo=zero&hosts=two | {tile.second-failure} | you lose at most
 					platform=rhel-9 | We recommend the full design | Not covered

@@ -150,7 +150,12 @@ public final class Explanation {
 		Design design = advice.design();
 		Answers answers = advice.answers();
 		if (design == null) {
-			return List.copyOf(this.book.counterfactuals(answers));
+			return this.book.counterfactuals(answers)
+				.stream()
+				.map(Counterfactual::change)
+				.flatMap((change) -> designAfter(answers, change).map((next) -> new Counterfactual(change, next))
+					.stream())
+				.toList();
 		}
 		Stream<Map<String, String>> changes = advice.has(Effect.Prevail.class) ? otherOptionsOfDecidingNeed(advice)
 				: this.book.counterfactuals(answers).stream().map(Counterfactual::change);
@@ -173,7 +178,7 @@ public final class Explanation {
 
 	/** Returns whether a change of the answers gives a new cluster this design. */
 	private boolean leadsTo(Design design, Answers answers, Map<String, String> change) {
-		if (this.book.design(answers, change) != design) {
+		if (!designAfter(answers, change).equals(Optional.of(design))) {
 			return false;
 		}
 		// The simple design can still lose for being slower, which takes a search to find
@@ -185,6 +190,11 @@ public final class Explanation {
 			.of(change, AskedCluster.RECOMMENDED)
 			.filter((trial) -> trial.nodes().design() == design)
 			.isPresent();
+	}
+
+	/** A change can also change our suggestions, such as the outage limit. */
+	private Optional<Design> designAfter(Answers answers, Map<String, String> change) {
+		return Optional.ofNullable(this.book.design(answers.with(change)));
 	}
 
 	/** Another replication mode, if it meets the same requirements. */

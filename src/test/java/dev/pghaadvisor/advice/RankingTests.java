@@ -203,7 +203,9 @@ class RankingTests {
 	@Exhaustive
 	void aChangeThatPromisesTheSimpleDesignGivesIt() {
 		Stream
-			.concat(Stream.of("rto=45s", "network=aws&rto=45s", "read-scaling=planned", "replication=sync")
+			.concat(Stream
+				.of("rto=45s", "network=aws&rto=45s", "read-scaling=planned", "replication=sync",
+						"criticality=lab&availability=99.999")
 				.map((query) -> ADVISOR.consult(Recommendations.answers(query), Map.of())), seeded())
 			.filter((advised) -> advised.advice().design() == Design.FULL)
 			.forEach((advised) -> advised.explanation().counterfactuals().stream().limit(8).forEach((promise) -> {
